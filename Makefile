@@ -17,7 +17,7 @@ INSTALL_SQL = $(EXTENSION)--$(EXTVERSION).sql
 
 # The scripts of released versions never change.  The update from the last of them is made from the
 # two install scripts, and src/upgrade/scripts/ has what no comparison can know.
-LAST_RELEASE = 1.1.0
+LAST_RELEASE = 2.0.0
 UPDATE_SQL = $(EXTENSION)--$(LAST_RELEASE)--$(EXTVERSION).sql
 
 DATA = $(wildcard sql/released/*.sql)

@@ -18,7 +18,7 @@ CVG_USER=${CVG_USER:-}
 cvg_cc() { command -v gcc-16 >/dev/null && echo gcc-16 || echo gcc; }
 
 # The releases, each with its commit.
-declare -A CVG_RELEASES=([0.1.0]=0ebfed9 [0.2.0]=c9bcc8f [0.3.0]=0566e7d1 [0.4.0]=d5b8151f [0.5.0]=03976269 [0.6.0]=269cb729 [0.7.0]=7461de1d [0.8.0]=ff3f1ead [0.9.0]=5d91dcae [1.0.0]=29530263 [1.1.0]=fa22861a)
+declare -A CVG_RELEASES=([0.1.0]=0ebfed9 [0.2.0]=c9bcc8f [0.3.0]=0566e7d1 [0.4.0]=d5b8151f [0.5.0]=03976269 [0.6.0]=269cb729 [0.7.0]=7461de1d [0.8.0]=ff3f1ead [0.9.0]=5d91dcae [1.0.0]=29530263 [1.1.0]=fa22861a [2.0.0]=4e0f58f8)
 
 say() { printf '%s\n' "$*"; }
 die() { printf '%s\n' "$*" >&2; exit 1; }

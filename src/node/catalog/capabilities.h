@@ -24,7 +24,7 @@
  * The *floor*: the oldest release whose nodes we talk to, and on whose SQL objects we run.
  * "make release" moves it.
  */
-#define CVG_FLOOR	CVG_RELEASE(1, 1, 0)
+#define CVG_FLOOR	CVG_RELEASE(2, 0, 0)
 
 typedef enum CvgCapability
 {

@@ -80,3 +80,8 @@ CVG_CAPABILITY(CVG_CAP_LABELS, 2, 0)
 
 /* the note "truncation", and the table converge.truncations */
 CVG_CAPABILITY(CVG_CAP_TRUNCATIONS, 2, 0)
+
+/* ----------------------------------------------------------------
+ *		Release 2.1.0
+ * ----------------------------------------------------------------
+ */

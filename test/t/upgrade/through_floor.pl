@@ -11,8 +11,8 @@ use Test::More;
 plan skip_all => 'does not apply: the release decides how its nodes are set up' if $ENV{SETUP};
 
 # "make release" moves these two on.
-my $older = Converge::built_release('1.0.0');
-my $floor = Converge::built_release('1.1.0');
+my $older = Converge::built_release('1.1.0');
+my $floor = Converge::built_release('2.0.0');
 
 my $rows = Specimens->new(basename($older));
 my $g = $rows->make($older);

@@ -12,7 +12,7 @@ use Release;
 use Test::More;
 
 our $built;
-$built //= Converge::built_release('1.1.0');
+$built //= Converge::built_release('2.0.0');
 my $release = basename($built);
 my $version = Release::today();
 my $dir = PostgreSQL::Test::Utils::tempdir();

@@ -67,12 +67,7 @@ COMMENT ON SCHEMA converge_internal IS 'helpers of pg_converge, which may change
  * Those of sets and maps are weaker than others of their name: templates/everywhere.sql.
  */
 
--- Two values of a type: plain ones by what they read as, others by their states
-
-CREATE FUNCTION converge.value_eq_support(internal) RETURNS internal
-	AS 'MODULE_PATHNAME', 'value_eq_support' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
-COMMENT ON FUNCTION converge.value_eq_support(internal) IS
-	'support for the planner: lets indexes and joins use equality of states';
+-- Two vector clocks, or two row versions
 
 CREATE FUNCTION converge.row_state_eq_support(internal) RETURNS internal
 	AS 'MODULE_PATHNAME', 'row_state_eq_support' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
@@ -85,6 +80,13 @@ CREATE FUNCTION converge_internal.extremum_text_support(internal) RETURNS intern
 	AS 'MODULE_PATHNAME', 'extremum_text_support' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge_internal.extremum_text_support(internal) IS
 	'support for the planner: a time in a text may depend on the settings of the session';
+
+-- Sorting counters
+
+CREATE FUNCTION converge_internal.counter_sort_support(internal) RETURNS void
+	AS 'MODULE_PATHNAME', 'counter_sort_support' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge_internal.counter_sort_support(internal) IS
+	'sort support';
 
 -- The operator || of the types whose plain type has one
 
@@ -524,7 +526,10 @@ COMMENT ON OPERATOR pg_catalog.|| (converge.vclock, converge.vclock) IS
 	'as OPERATOR(converge.||)';
 /*
  * Type converge.row_state: metadata of one replicated row, the type of the
- * column _converge.
+ * column _converge.  Its values are equal under its default operator classes, so that the column
+ * has no effect on DISTINCT, EXCEPT and comparisons of whole rows.  See also whole_rows.c.
+ *
+ * Type converge.row_version: the same bytes, which are compared.  converge.state() returns it.
  *
  * All functions are strict: NULL in, NULL out.
  */
@@ -578,7 +583,7 @@ CREATE OPERATOR converge.= (
 	NEGATOR = OPERATOR(converge.<>),
 	RESTRICT = eqsel,
 	JOIN = eqjoinsel,
-	HASHES
+	MERGES
 );
 COMMENT ON OPERATOR converge.= (converge.row_state, converge.row_state) IS
 	'equal';
@@ -605,7 +610,7 @@ CREATE FUNCTION converge.row_state_hash_extended(converge.row_state, bigint) RET
 COMMENT ON FUNCTION converge.row_state_hash_extended(converge.row_state, bigint) IS
 	'hash';
 
-CREATE OPERATOR CLASS converge.row_state_ops DEFAULT FOR TYPE converge.row_state USING hash AS
+CREATE OPERATOR CLASS converge.row_state_ops FOR TYPE converge.row_state USING hash AS
 	OPERATOR 1 converge.=,
 	FUNCTION 1 converge.row_state_hash(converge.row_state),
 	FUNCTION 2 converge.row_state_hash_extended(converge.row_state, bigint);
@@ -687,7 +692,7 @@ CREATE OPERATOR converge.*>= (
 COMMENT ON OPERATOR converge.*>= (converge.row_state, converge.row_state) IS
 	'sorts after or equal';
 
-CREATE OPERATOR CLASS converge.row_state_ops DEFAULT FOR TYPE converge.row_state USING btree AS
+CREATE OPERATOR CLASS converge.row_state_ops FOR TYPE converge.row_state USING btree AS
 	OPERATOR 1 converge.*<,
 	OPERATOR 2 converge.*<=,
 	OPERATOR 3 converge.=,
@@ -698,6 +703,154 @@ COMMENT ON OPERATOR CLASS converge.row_state_ops USING btree IS
 	'some total order, without a meaning';
 COMMENT ON OPERATOR FAMILY converge.row_state_ops USING btree IS
 	'some total order, without a meaning';
+
+
+CREATE FUNCTION converge.row_state_value_alike(converge.row_state, converge.row_state) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'alike_sort_le' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.row_state_value_alike(converge.row_state, converge.row_state) IS
+	'implementation of operator =';
+
+CREATE FUNCTION converge.row_state_value_unlike(converge.row_state, converge.row_state) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'alike_sort_lt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.row_state_value_unlike(converge.row_state, converge.row_state) IS
+	'implementation of operator <>';
+--
+
+CREATE OPERATOR converge_internal.= (
+	FUNCTION = converge.row_state_value_alike,
+	LEFTARG = converge.row_state,
+	RIGHTARG = converge.row_state,
+	COMMUTATOR = OPERATOR(converge_internal.=),
+	NEGATOR = OPERATOR(converge_internal.<>),
+	RESTRICT = eqsel,
+	JOIN = eqjoinsel,
+	HASHES, MERGES
+);
+COMMENT ON OPERATOR converge_internal.= (converge.row_state, converge.row_state) IS
+	'equal';
+
+
+
+CREATE FUNCTION converge.row_state_value_lt(converge.row_state, converge.row_state) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'alike_sort_lt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.row_state_value_lt(converge.row_state, converge.row_state) IS
+	'implementation of operator <';
+
+CREATE OPERATOR converge_internal.< (
+	FUNCTION = converge.row_state_value_lt,
+	LEFTARG = converge.row_state,
+	RIGHTARG = converge.row_state,
+	COMMUTATOR = OPERATOR(converge_internal.>),
+	NEGATOR = OPERATOR(converge_internal.>=),
+	RESTRICT = scalarltsel,
+	JOIN = scalarltjoinsel
+);
+COMMENT ON OPERATOR converge_internal.< (converge.row_state, converge.row_state) IS
+	'order under which all row states are equal';
+
+
+CREATE FUNCTION converge.row_state_value_le(converge.row_state, converge.row_state) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'alike_sort_le' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.row_state_value_le(converge.row_state, converge.row_state) IS
+	'implementation of operator <=';
+
+CREATE OPERATOR converge_internal.<= (
+	FUNCTION = converge.row_state_value_le,
+	LEFTARG = converge.row_state,
+	RIGHTARG = converge.row_state,
+	COMMUTATOR = OPERATOR(converge_internal.>=),
+	NEGATOR = OPERATOR(converge_internal.>),
+	RESTRICT = scalarlesel,
+	JOIN = scalarlejoinsel
+);
+COMMENT ON OPERATOR converge_internal.<= (converge.row_state, converge.row_state) IS
+	'order under which all row states are equal';
+
+
+CREATE FUNCTION converge.row_state_value_gt(converge.row_state, converge.row_state) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'alike_sort_gt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.row_state_value_gt(converge.row_state, converge.row_state) IS
+	'implementation of operator >';
+
+CREATE OPERATOR converge_internal.> (
+	FUNCTION = converge.row_state_value_gt,
+	LEFTARG = converge.row_state,
+	RIGHTARG = converge.row_state,
+	COMMUTATOR = OPERATOR(converge_internal.<),
+	NEGATOR = OPERATOR(converge_internal.<=),
+	RESTRICT = scalargtsel,
+	JOIN = scalargtjoinsel
+);
+COMMENT ON OPERATOR converge_internal.> (converge.row_state, converge.row_state) IS
+	'order under which all row states are equal';
+
+
+CREATE FUNCTION converge.row_state_value_ge(converge.row_state, converge.row_state) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'alike_sort_ge' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.row_state_value_ge(converge.row_state, converge.row_state) IS
+	'implementation of operator >=';
+
+CREATE OPERATOR converge_internal.>= (
+	FUNCTION = converge.row_state_value_ge,
+	LEFTARG = converge.row_state,
+	RIGHTARG = converge.row_state,
+	COMMUTATOR = OPERATOR(converge_internal.<=),
+	NEGATOR = OPERATOR(converge_internal.<),
+	RESTRICT = scalargesel,
+	JOIN = scalargejoinsel
+);
+COMMENT ON OPERATOR converge_internal.>= (converge.row_state, converge.row_state) IS
+	'order under which all row states are equal';
+
+CREATE FUNCTION converge.row_state_value_cmp(converge.row_state, converge.row_state) RETURNS integer
+	AS 'MODULE_PATHNAME', 'alike_sort_cmp' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.row_state_value_cmp(converge.row_state, converge.row_state) IS
+	'less-equal-greater';
+
+CREATE OPERATOR CLASS converge.row_state_value_ops DEFAULT FOR TYPE converge.row_state USING btree AS
+	OPERATOR 1 converge_internal.<,
+	OPERATOR 2 converge_internal.<=,
+	OPERATOR 3 converge_internal.=,
+	OPERATOR 4 converge_internal.>=,
+	OPERATOR 5 converge_internal.>,
+	FUNCTION 1 converge.row_state_value_cmp(converge.row_state, converge.row_state);
+COMMENT ON OPERATOR CLASS converge.row_state_value_ops USING btree IS
+	'order under which all row states are equal';
+COMMENT ON OPERATOR FAMILY converge.row_state_value_ops USING btree IS
+	'order under which all row states are equal';
+
+CREATE FUNCTION converge.row_state_value_hash(converge.row_state) RETURNS integer
+	AS 'MODULE_PATHNAME', 'alike_hash' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.row_state_value_hash(converge.row_state) IS
+	'hash';
+
+CREATE FUNCTION converge.row_state_value_hash_extended(converge.row_state, bigint) RETURNS bigint
+	AS 'MODULE_PATHNAME', 'alike_hash_extended' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.row_state_value_hash_extended(converge.row_state, bigint) IS
+	'hash';
+
+CREATE OPERATOR CLASS converge.row_state_value_ops DEFAULT FOR TYPE converge.row_state USING hash AS
+	OPERATOR 1 converge_internal.=,
+	FUNCTION 1 converge.row_state_value_hash(converge.row_state),
+	FUNCTION 2 converge.row_state_value_hash_extended(converge.row_state, bigint);
+COMMENT ON OPERATOR CLASS converge.row_state_value_ops USING hash IS
+	'equality under which all row states are equal';
+COMMENT ON OPERATOR FAMILY converge.row_state_value_ops USING hash IS
+	'equality under which all row states are equal';
+
+CREATE OPERATOR converge_internal.<> (
+	FUNCTION = converge.row_state_value_unlike,
+	LEFTARG = converge.row_state,
+	RIGHTARG = converge.row_state,
+	COMMUTATOR = OPERATOR(converge_internal.<>),
+	NEGATOR = OPERATOR(converge_internal.=),
+	RESTRICT = neqsel,
+	JOIN = neqjoinsel
+);
+COMMENT ON OPERATOR converge_internal.<> (converge.row_state, converge.row_state) IS
+	'not equal';
+
+-- The operators that users write do compare the states.
 
 CREATE FUNCTION converge.row_state_value_eq(converge.row_state, converge.row_state) RETURNS boolean
 	AS 'MODULE_PATHNAME', 'row_state_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE
@@ -734,6 +887,13 @@ CREATE OPERATOR pg_catalog.<> (
 );
 COMMENT ON OPERATOR pg_catalog.<> (converge.row_state, converge.row_state) IS
 	'not equal';
+
+CREATE OPERATOR FAMILY converge_internal.row_state_columns USING btree;
+ALTER OPERATOR FAMILY converge_internal.row_state_columns USING btree
+	ADD OPERATOR 3 pg_catalog.= (converge.row_state, converge.row_state);
+COMMENT ON OPERATOR FAMILY converge_internal.row_state_columns USING btree IS
+	'internal: lets ROW(a.*) = ROW(b.*) recognize the operator as an equality';
+
 COMMENT ON TYPE converge.row_state IS
 	'replication metadata of a row: which node wrote each part, and when';
 
@@ -784,6 +944,300 @@ CREATE CAST (timestamp AS converge.row_state) WITH INOUT AS ASSIGNMENT;
 CREATE CAST (timestamptz AS converge.row_state) WITH INOUT AS ASSIGNMENT;
 CREATE CAST (uuid AS converge.row_state) WITH INOUT AS ASSIGNMENT;
 CREATE CAST (varchar AS converge.row_state) WITH INOUT AS ASSIGNMENT;
+
+-- Row versions
+
+
+CREATE TYPE converge.row_version;
+
+CREATE FUNCTION converge.row_version_in(cstring) RETURNS converge.row_version
+	AS 'MODULE_PATHNAME', 'row_version_in' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.row_version_in(cstring) IS
+	'I/O';
+
+CREATE FUNCTION converge.row_version_out(converge.row_version) RETURNS cstring
+	AS 'MODULE_PATHNAME', 'row_version_out' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.row_version_out(converge.row_version) IS
+	'I/O';
+
+CREATE FUNCTION converge.row_version_recv(internal) RETURNS converge.row_version
+	AS 'MODULE_PATHNAME', 'row_version_recv' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.row_version_recv(internal) IS
+	'I/O';
+
+CREATE FUNCTION converge.row_version_send(converge.row_version) RETURNS bytea
+	AS 'MODULE_PATHNAME', 'row_version_send' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.row_version_send(converge.row_version) IS
+	'I/O';
+
+CREATE TYPE converge.row_version (
+	INPUT = converge.row_version_in,
+	OUTPUT = converge.row_version_out,
+	RECEIVE = converge.row_version_recv,
+	SEND = converge.row_version_send,
+	STORAGE = main
+);
+
+CREATE FUNCTION converge.row_version_eq(converge.row_version, converge.row_version) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'row_version_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.row_version_eq(converge.row_version, converge.row_version) IS
+	'implementation of operator =';
+
+CREATE FUNCTION converge.row_version_ne(converge.row_version, converge.row_version) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'row_version_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.row_version_ne(converge.row_version, converge.row_version) IS
+	'implementation of operator <>';
+
+CREATE OPERATOR converge.= (
+	FUNCTION = converge.row_version_eq,
+	LEFTARG = converge.row_version,
+	RIGHTARG = converge.row_version,
+	COMMUTATOR = OPERATOR(converge.=),
+	NEGATOR = OPERATOR(converge.<>),
+	RESTRICT = eqsel,
+	JOIN = eqjoinsel,
+	HASHES, MERGES
+);
+COMMENT ON OPERATOR converge.= (converge.row_version, converge.row_version) IS
+	'equal';
+
+CREATE OPERATOR converge.<> (
+	FUNCTION = converge.row_version_ne,
+	LEFTARG = converge.row_version,
+	RIGHTARG = converge.row_version,
+	COMMUTATOR = OPERATOR(converge.<>),
+	NEGATOR = OPERATOR(converge.=),
+	RESTRICT = neqsel,
+	JOIN = neqjoinsel
+);
+COMMENT ON OPERATOR converge.<> (converge.row_version, converge.row_version) IS
+	'not equal';
+
+CREATE FUNCTION converge.row_version_hash(converge.row_version) RETURNS integer
+	AS 'MODULE_PATHNAME', 'row_version_hash' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.row_version_hash(converge.row_version) IS
+	'hash';
+
+CREATE FUNCTION converge.row_version_hash_extended(converge.row_version, bigint) RETURNS bigint
+	AS 'MODULE_PATHNAME', 'row_version_hash_extended' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.row_version_hash_extended(converge.row_version, bigint) IS
+	'hash';
+
+CREATE OPERATOR CLASS converge.row_version_ops DEFAULT FOR TYPE converge.row_version USING hash AS
+	OPERATOR 1 converge.=,
+	FUNCTION 1 converge.row_version_hash(converge.row_version),
+	FUNCTION 2 converge.row_version_hash_extended(converge.row_version, bigint);
+COMMENT ON OPERATOR CLASS converge.row_version_ops USING hash IS
+	'equality of row states';
+COMMENT ON OPERATOR FAMILY converge.row_version_ops USING hash IS
+	'equality of row states';
+
+CREATE FUNCTION converge.row_version_sort_lt(converge.row_version, converge.row_version) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'row_state_sort_lt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.row_version_sort_lt(converge.row_version, converge.row_version) IS
+	'implementation of operator *<';
+
+CREATE FUNCTION converge.row_version_sort_le(converge.row_version, converge.row_version) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'row_state_sort_le' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.row_version_sort_le(converge.row_version, converge.row_version) IS
+	'implementation of operator *<=';
+
+CREATE FUNCTION converge.row_version_sort_gt(converge.row_version, converge.row_version) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'row_state_sort_gt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.row_version_sort_gt(converge.row_version, converge.row_version) IS
+	'implementation of operator *>';
+
+CREATE FUNCTION converge.row_version_sort_ge(converge.row_version, converge.row_version) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'row_state_sort_ge' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.row_version_sort_ge(converge.row_version, converge.row_version) IS
+	'implementation of operator *>=';
+
+CREATE FUNCTION converge.row_version_sort_cmp(converge.row_version, converge.row_version) RETURNS integer
+	AS 'MODULE_PATHNAME', 'row_state_sort_cmp' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.row_version_sort_cmp(converge.row_version, converge.row_version) IS
+	'less-equal-greater in the btree order';
+
+CREATE OPERATOR converge.*< (
+	FUNCTION = converge.row_version_sort_lt,
+	LEFTARG = converge.row_version,
+	RIGHTARG = converge.row_version,
+	COMMUTATOR = OPERATOR(converge.*>),
+	NEGATOR = OPERATOR(converge.*>=),
+	RESTRICT = scalarltsel,
+	JOIN = scalarltjoinsel
+);
+COMMENT ON OPERATOR converge.*< (converge.row_version, converge.row_version) IS
+	'sorts before';
+
+CREATE OPERATOR converge.*<= (
+	FUNCTION = converge.row_version_sort_le,
+	LEFTARG = converge.row_version,
+	RIGHTARG = converge.row_version,
+	COMMUTATOR = OPERATOR(converge.*>=),
+	NEGATOR = OPERATOR(converge.*>),
+	RESTRICT = scalarlesel,
+	JOIN = scalarlejoinsel
+);
+COMMENT ON OPERATOR converge.*<= (converge.row_version, converge.row_version) IS
+	'sorts before or equal';
+
+CREATE OPERATOR converge.*> (
+	FUNCTION = converge.row_version_sort_gt,
+	LEFTARG = converge.row_version,
+	RIGHTARG = converge.row_version,
+	COMMUTATOR = OPERATOR(converge.*<),
+	NEGATOR = OPERATOR(converge.*<=),
+	RESTRICT = scalargtsel,
+	JOIN = scalargtjoinsel
+);
+COMMENT ON OPERATOR converge.*> (converge.row_version, converge.row_version) IS
+	'sorts after';
+
+CREATE OPERATOR converge.*>= (
+	FUNCTION = converge.row_version_sort_ge,
+	LEFTARG = converge.row_version,
+	RIGHTARG = converge.row_version,
+	COMMUTATOR = OPERATOR(converge.*<=),
+	NEGATOR = OPERATOR(converge.*<),
+	RESTRICT = scalargesel,
+	JOIN = scalargejoinsel
+);
+COMMENT ON OPERATOR converge.*>= (converge.row_version, converge.row_version) IS
+	'sorts after or equal';
+
+CREATE OPERATOR CLASS converge.row_version_ops DEFAULT FOR TYPE converge.row_version USING btree AS
+	OPERATOR 1 converge.*<,
+	OPERATOR 2 converge.*<=,
+	OPERATOR 3 converge.=,
+	OPERATOR 4 converge.*>=,
+	OPERATOR 5 converge.*>,
+	FUNCTION 1 converge.row_version_sort_cmp(converge.row_version, converge.row_version);
+COMMENT ON OPERATOR CLASS converge.row_version_ops USING btree IS
+	'some total order, without a meaning';
+COMMENT ON OPERATOR FAMILY converge.row_version_ops USING btree IS
+	'some total order, without a meaning';
+
+CREATE FUNCTION converge.row_version_value_eq(converge.row_version, converge.row_version) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'row_state_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE
+	SUPPORT converge.row_state_eq_support;
+COMMENT ON FUNCTION converge.row_version_value_eq(converge.row_version, converge.row_version) IS
+	'implementation of operator =';
+
+CREATE FUNCTION converge.row_version_value_ne(converge.row_version, converge.row_version) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'row_state_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.row_version_value_ne(converge.row_version, converge.row_version) IS
+	'implementation of operator <>';
+
+
+CREATE OPERATOR pg_catalog.= (
+	FUNCTION = converge.row_version_value_eq,
+	LEFTARG = converge.row_version,
+	RIGHTARG = converge.row_version,
+	COMMUTATOR = OPERATOR(pg_catalog.=),
+	NEGATOR = OPERATOR(pg_catalog.<>),
+	RESTRICT = eqsel,
+	JOIN = eqjoinsel
+);
+COMMENT ON OPERATOR pg_catalog.= (converge.row_version, converge.row_version) IS
+	'equal';
+
+CREATE OPERATOR pg_catalog.<> (
+	FUNCTION = converge.row_version_value_ne,
+	LEFTARG = converge.row_version,
+	RIGHTARG = converge.row_version,
+	COMMUTATOR = OPERATOR(pg_catalog.<>),
+	NEGATOR = OPERATOR(pg_catalog.=),
+	RESTRICT = neqsel,
+	JOIN = neqjoinsel
+);
+COMMENT ON OPERATOR pg_catalog.<> (converge.row_version, converge.row_version) IS
+	'not equal';
+
+
+CREATE FUNCTION converge.row_version_eq_row_state(converge.row_version, converge.row_state) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'row_version_eq_row_state' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.row_version_eq_row_state(converge.row_version, converge.row_state) IS
+	'implementation of operator =';
+
+CREATE FUNCTION converge.row_state_eq_row_version(converge.row_state, converge.row_version) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'row_state_eq_row_version' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.row_state_eq_row_version(converge.row_state, converge.row_version) IS
+	'implementation of operator =';
+
+
+CREATE OPERATOR pg_catalog.= (
+	FUNCTION = converge.row_version_eq_row_state,
+	LEFTARG = converge.row_version,
+	RIGHTARG = converge.row_state,
+	COMMUTATOR = OPERATOR(pg_catalog.=),
+	NEGATOR = OPERATOR(pg_catalog.<>),
+	RESTRICT = eqsel,
+	JOIN = eqjoinsel
+);
+COMMENT ON OPERATOR pg_catalog.= (converge.row_version, converge.row_state) IS
+	'equal';
+
+CREATE OPERATOR pg_catalog.= (
+	FUNCTION = converge.row_state_eq_row_version,
+	LEFTARG = converge.row_state,
+	RIGHTARG = converge.row_version,
+	COMMUTATOR = OPERATOR(pg_catalog.=),
+	NEGATOR = OPERATOR(pg_catalog.<>),
+	RESTRICT = eqsel,
+	JOIN = eqjoinsel
+);
+COMMENT ON OPERATOR pg_catalog.= (converge.row_state, converge.row_version) IS
+	'equal';
+
+CREATE FUNCTION converge.row_version_ne_row_state(converge.row_version, converge.row_state) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'row_version_ne_row_state' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.row_version_ne_row_state(converge.row_version, converge.row_state) IS
+	'implementation of operator <>';
+
+CREATE FUNCTION converge.row_state_ne_row_version(converge.row_state, converge.row_version) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'row_state_ne_row_version' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.row_state_ne_row_version(converge.row_state, converge.row_version) IS
+	'implementation of operator <>';
+
+
+CREATE OPERATOR pg_catalog.<> (
+	FUNCTION = converge.row_version_ne_row_state,
+	LEFTARG = converge.row_version,
+	RIGHTARG = converge.row_state,
+	COMMUTATOR = OPERATOR(pg_catalog.<>),
+	NEGATOR = OPERATOR(pg_catalog.=),
+	RESTRICT = neqsel,
+	JOIN = neqjoinsel
+);
+COMMENT ON OPERATOR pg_catalog.<> (converge.row_version, converge.row_state) IS
+	'not equal';
+
+CREATE OPERATOR pg_catalog.<> (
+	FUNCTION = converge.row_state_ne_row_version,
+	LEFTARG = converge.row_state,
+	RIGHTARG = converge.row_version,
+	COMMUTATOR = OPERATOR(pg_catalog.<>),
+	NEGATOR = OPERATOR(pg_catalog.=),
+	RESTRICT = neqsel,
+	JOIN = neqjoinsel
+);
+COMMENT ON OPERATOR pg_catalog.<> (converge.row_state, converge.row_version) IS
+	'not equal';
+COMMENT ON TYPE converge.row_version IS
+	'row state that is equal only to the same state';
+
+CREATE CAST (converge.row_version AS converge.row_state) WITHOUT FUNCTION AS IMPLICIT;
+COMMENT ON CAST (converge.row_version AS converge.row_state) IS
+	'the same state';
+
+CREATE CAST (converge.row_state AS converge.row_version) WITHOUT FUNCTION AS ASSIGNMENT;
+COMMENT ON CAST (converge.row_state AS converge.row_version) IS
+	'the same state';
+
+CREATE CAST (converge.row_version AS converge.vclock)
+	WITH FUNCTION converge.clock(converge.row_state);
+COMMENT ON CAST (converge.row_version AS converge.vclock) IS
+	'row clock';
 /*
  * Types converge.counter_operand and converge.extremum_operand, through which counters, maxreg and
  * minreg get abs() and the operators that cannot be declared for their own types.
@@ -1480,6 +1934,93 @@ CREATE OPERATOR pg_catalog.>= (
 );
 COMMENT ON OPERATOR pg_catalog.>= (float8, converge.counter_operand) IS
 	'as for float8 and int8';
+
+-- Two counters.
+
+
+CREATE FUNCTION converge_internal.counter_operand_eq(converge.counter_operand, converge.counter_operand) RETURNS boolean
+	LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE
+	AS 'SELECT $1::pg_catalog.int8 OPERATOR(pg_catalog.=) $2::pg_catalog.int8';
+COMMENT ON FUNCTION converge_internal.counter_operand_eq(converge.counter_operand, converge.counter_operand) IS
+	'implementation of operator =';
+
+CREATE OPERATOR pg_catalog.= (
+	FUNCTION = converge_internal.counter_operand_eq,
+	LEFTARG = converge.counter_operand,
+	RIGHTARG = converge.counter_operand
+);
+COMMENT ON OPERATOR pg_catalog.= (converge.counter_operand, converge.counter_operand) IS
+	'as for int8 and int8';
+
+CREATE FUNCTION converge_internal.counter_operand_ne(converge.counter_operand, converge.counter_operand) RETURNS boolean
+	LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE
+	AS 'SELECT $1::pg_catalog.int8 OPERATOR(pg_catalog.<>) $2::pg_catalog.int8';
+COMMENT ON FUNCTION converge_internal.counter_operand_ne(converge.counter_operand, converge.counter_operand) IS
+	'implementation of operator <>';
+
+CREATE OPERATOR pg_catalog.<> (
+	FUNCTION = converge_internal.counter_operand_ne,
+	LEFTARG = converge.counter_operand,
+	RIGHTARG = converge.counter_operand
+);
+COMMENT ON OPERATOR pg_catalog.<> (converge.counter_operand, converge.counter_operand) IS
+	'as for int8 and int8';
+
+CREATE FUNCTION converge_internal.counter_operand_lt(converge.counter_operand, converge.counter_operand) RETURNS boolean
+	LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE
+	AS 'SELECT $1::pg_catalog.int8 OPERATOR(pg_catalog.<) $2::pg_catalog.int8';
+COMMENT ON FUNCTION converge_internal.counter_operand_lt(converge.counter_operand, converge.counter_operand) IS
+	'implementation of operator <';
+
+CREATE OPERATOR pg_catalog.< (
+	FUNCTION = converge_internal.counter_operand_lt,
+	LEFTARG = converge.counter_operand,
+	RIGHTARG = converge.counter_operand
+);
+COMMENT ON OPERATOR pg_catalog.< (converge.counter_operand, converge.counter_operand) IS
+	'as for int8 and int8';
+
+CREATE FUNCTION converge_internal.counter_operand_le(converge.counter_operand, converge.counter_operand) RETURNS boolean
+	LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE
+	AS 'SELECT $1::pg_catalog.int8 OPERATOR(pg_catalog.<=) $2::pg_catalog.int8';
+COMMENT ON FUNCTION converge_internal.counter_operand_le(converge.counter_operand, converge.counter_operand) IS
+	'implementation of operator <=';
+
+CREATE OPERATOR pg_catalog.<= (
+	FUNCTION = converge_internal.counter_operand_le,
+	LEFTARG = converge.counter_operand,
+	RIGHTARG = converge.counter_operand
+);
+COMMENT ON OPERATOR pg_catalog.<= (converge.counter_operand, converge.counter_operand) IS
+	'as for int8 and int8';
+
+CREATE FUNCTION converge_internal.counter_operand_gt(converge.counter_operand, converge.counter_operand) RETURNS boolean
+	LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE
+	AS 'SELECT $1::pg_catalog.int8 OPERATOR(pg_catalog.>) $2::pg_catalog.int8';
+COMMENT ON FUNCTION converge_internal.counter_operand_gt(converge.counter_operand, converge.counter_operand) IS
+	'implementation of operator >';
+
+CREATE OPERATOR pg_catalog.> (
+	FUNCTION = converge_internal.counter_operand_gt,
+	LEFTARG = converge.counter_operand,
+	RIGHTARG = converge.counter_operand
+);
+COMMENT ON OPERATOR pg_catalog.> (converge.counter_operand, converge.counter_operand) IS
+	'as for int8 and int8';
+
+CREATE FUNCTION converge_internal.counter_operand_ge(converge.counter_operand, converge.counter_operand) RETURNS boolean
+	LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE
+	AS 'SELECT $1::pg_catalog.int8 OPERATOR(pg_catalog.>=) $2::pg_catalog.int8';
+COMMENT ON FUNCTION converge_internal.counter_operand_ge(converge.counter_operand, converge.counter_operand) IS
+	'implementation of operator >=';
+
+CREATE OPERATOR pg_catalog.>= (
+	FUNCTION = converge_internal.counter_operand_ge,
+	LEFTARG = converge.counter_operand,
+	RIGHTARG = converge.counter_operand
+);
+COMMENT ON OPERATOR pg_catalog.>= (converge.counter_operand, converge.counter_operand) IS
+	'as for int8 and int8';
 /*
  * Type converge.gcounter: a counter that only grows, with reset.
  */
@@ -1600,7 +2141,7 @@ CREATE OPERATOR converge.= (
 	NEGATOR = OPERATOR(converge.<>),
 	RESTRICT = eqsel,
 	JOIN = eqjoinsel,
-	HASHES
+	MERGES
 );
 COMMENT ON OPERATOR converge.= (converge.gcounter, converge.gcounter) IS
 	'equal states, which is more than equal values';
@@ -1627,7 +2168,7 @@ CREATE FUNCTION converge.gcounter_hash_extended(converge.gcounter, bigint) RETUR
 COMMENT ON FUNCTION converge.gcounter_hash_extended(converge.gcounter, bigint) IS
 	'hash';
 
-CREATE OPERATOR CLASS converge.gcounter_ops DEFAULT FOR TYPE converge.gcounter USING hash AS
+CREATE OPERATOR CLASS converge.gcounter_ops FOR TYPE converge.gcounter USING hash AS
 	OPERATOR 1 converge.=,
 	FUNCTION 1 converge.gcounter_hash(converge.gcounter),
 	FUNCTION 2 converge.gcounter_hash_extended(converge.gcounter, bigint);
@@ -1710,7 +2251,7 @@ CREATE OPERATOR converge.*>= (
 COMMENT ON OPERATOR converge.*>= (converge.gcounter, converge.gcounter) IS
 	'sorts after or equal';
 
-CREATE OPERATOR CLASS converge.gcounter_ops DEFAULT FOR TYPE converge.gcounter USING btree AS
+CREATE OPERATOR CLASS converge.gcounter_ops FOR TYPE converge.gcounter USING btree AS
 	OPERATOR 1 converge.*<,
 	OPERATOR 2 converge.*<=,
 	OPERATOR 3 converge.=,
@@ -1724,16 +2265,15 @@ COMMENT ON OPERATOR FAMILY converge.gcounter_ops USING btree IS
 
 
 CREATE FUNCTION converge.gcounter_value_eq(converge.gcounter, converge.gcounter) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE
-	SUPPORT converge.value_eq_support;
+	AS 'MODULE_PATHNAME', 'reading_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.gcounter_value_eq(converge.gcounter, converge.gcounter) IS
 	'implementation of operator =';
 
 CREATE FUNCTION converge.gcounter_value_ne(converge.gcounter, converge.gcounter) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+	AS 'MODULE_PATHNAME', 'reading_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.gcounter_value_ne(converge.gcounter, converge.gcounter) IS
 	'implementation of operator <>';
-
+--
 
 CREATE OPERATOR pg_catalog.= (
 	FUNCTION = converge.gcounter_value_eq,
@@ -1742,10 +2282,120 @@ CREATE OPERATOR pg_catalog.= (
 	COMMUTATOR = OPERATOR(pg_catalog.=),
 	NEGATOR = OPERATOR(pg_catalog.<>),
 	RESTRICT = eqsel,
-	JOIN = eqjoinsel
+	JOIN = eqjoinsel,
+	HASHES, MERGES
 );
 COMMENT ON OPERATOR pg_catalog.= (converge.gcounter, converge.gcounter) IS
 	'equal';
+
+
+
+CREATE FUNCTION converge.gcounter_value_lt(converge.gcounter, converge.gcounter) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_lt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.gcounter_value_lt(converge.gcounter, converge.gcounter) IS
+	'implementation of operator <';
+
+CREATE OPERATOR converge_internal.< (
+	FUNCTION = converge.gcounter_value_lt,
+	LEFTARG = converge.gcounter,
+	RIGHTARG = converge.gcounter,
+	COMMUTATOR = OPERATOR(converge_internal.>),
+	NEGATOR = OPERATOR(converge_internal.>=),
+	RESTRICT = scalarltsel,
+	JOIN = scalarltjoinsel
+);
+COMMENT ON OPERATOR converge_internal.< (converge.gcounter, converge.gcounter) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.gcounter_value_le(converge.gcounter, converge.gcounter) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_le' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.gcounter_value_le(converge.gcounter, converge.gcounter) IS
+	'implementation of operator <=';
+
+CREATE OPERATOR converge_internal.<= (
+	FUNCTION = converge.gcounter_value_le,
+	LEFTARG = converge.gcounter,
+	RIGHTARG = converge.gcounter,
+	COMMUTATOR = OPERATOR(converge_internal.>=),
+	NEGATOR = OPERATOR(converge_internal.>),
+	RESTRICT = scalarlesel,
+	JOIN = scalarlejoinsel
+);
+COMMENT ON OPERATOR converge_internal.<= (converge.gcounter, converge.gcounter) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.gcounter_value_gt(converge.gcounter, converge.gcounter) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_gt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.gcounter_value_gt(converge.gcounter, converge.gcounter) IS
+	'implementation of operator >';
+
+CREATE OPERATOR converge_internal.> (
+	FUNCTION = converge.gcounter_value_gt,
+	LEFTARG = converge.gcounter,
+	RIGHTARG = converge.gcounter,
+	COMMUTATOR = OPERATOR(converge_internal.<),
+	NEGATOR = OPERATOR(converge_internal.<=),
+	RESTRICT = scalargtsel,
+	JOIN = scalargtjoinsel
+);
+COMMENT ON OPERATOR converge_internal.> (converge.gcounter, converge.gcounter) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.gcounter_value_ge(converge.gcounter, converge.gcounter) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_ge' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.gcounter_value_ge(converge.gcounter, converge.gcounter) IS
+	'implementation of operator >=';
+
+CREATE OPERATOR converge_internal.>= (
+	FUNCTION = converge.gcounter_value_ge,
+	LEFTARG = converge.gcounter,
+	RIGHTARG = converge.gcounter,
+	COMMUTATOR = OPERATOR(converge_internal.<=),
+	NEGATOR = OPERATOR(converge_internal.<),
+	RESTRICT = scalargesel,
+	JOIN = scalargejoinsel
+);
+COMMENT ON OPERATOR converge_internal.>= (converge.gcounter, converge.gcounter) IS
+	'order by plain value';
+
+CREATE FUNCTION converge.gcounter_value_cmp(converge.gcounter, converge.gcounter) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_sort_cmp' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.gcounter_value_cmp(converge.gcounter, converge.gcounter) IS
+	'less-equal-greater';
+
+CREATE OPERATOR CLASS converge.gcounter_value_ops DEFAULT FOR TYPE converge.gcounter USING btree AS
+	OPERATOR 1 converge_internal.<,
+	OPERATOR 2 converge_internal.<=,
+	OPERATOR 3 pg_catalog.=,
+	OPERATOR 4 converge_internal.>=,
+	OPERATOR 5 converge_internal.>,
+	FUNCTION 1 converge.gcounter_value_cmp(converge.gcounter, converge.gcounter);
+COMMENT ON OPERATOR CLASS converge.gcounter_value_ops USING btree IS
+	'order by plain value';
+COMMENT ON OPERATOR FAMILY converge.gcounter_value_ops USING btree IS
+	'order by plain value';
+
+CREATE FUNCTION converge.gcounter_value_hash(converge.gcounter) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_hash' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.gcounter_value_hash(converge.gcounter) IS
+	'hash';
+
+CREATE FUNCTION converge.gcounter_value_hash_extended(converge.gcounter, bigint) RETURNS bigint
+	AS 'MODULE_PATHNAME', 'reading_hash_extended' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.gcounter_value_hash_extended(converge.gcounter, bigint) IS
+	'hash';
+
+CREATE OPERATOR CLASS converge.gcounter_value_ops DEFAULT FOR TYPE converge.gcounter USING hash AS
+	OPERATOR 1 pg_catalog.=,
+	FUNCTION 1 converge.gcounter_value_hash(converge.gcounter),
+	FUNCTION 2 converge.gcounter_value_hash_extended(converge.gcounter, bigint);
+COMMENT ON OPERATOR CLASS converge.gcounter_value_ops USING hash IS
+	'equality by plain value';
+COMMENT ON OPERATOR FAMILY converge.gcounter_value_ops USING hash IS
+	'equality by plain value';
 
 CREATE OPERATOR pg_catalog.<> (
 	FUNCTION = converge.gcounter_value_ne,
@@ -1760,6 +2410,10 @@ COMMENT ON OPERATOR pg_catalog.<> (converge.gcounter, converge.gcounter) IS
 	'not equal';
 COMMENT ON TYPE converge.gcounter IS
 	'grow-only counter, as in 5 {london 5@770000000000001}';
+
+
+ALTER OPERATOR FAMILY converge.gcounter_value_ops USING btree ADD
+	FUNCTION 2 (converge.gcounter, converge.gcounter) converge_internal.counter_sort_support(internal);
 
 
 CREATE FUNCTION converge.gcounter(bigint) RETURNS converge.gcounter
@@ -3018,7 +3672,7 @@ CREATE OPERATOR converge.= (
 	NEGATOR = OPERATOR(converge.<>),
 	RESTRICT = eqsel,
 	JOIN = eqjoinsel,
-	HASHES
+	MERGES
 );
 COMMENT ON OPERATOR converge.= (converge.pncounter, converge.pncounter) IS
 	'equal states, which is more than equal values';
@@ -3045,7 +3699,7 @@ CREATE FUNCTION converge.pncounter_hash_extended(converge.pncounter, bigint) RET
 COMMENT ON FUNCTION converge.pncounter_hash_extended(converge.pncounter, bigint) IS
 	'hash';
 
-CREATE OPERATOR CLASS converge.pncounter_ops DEFAULT FOR TYPE converge.pncounter USING hash AS
+CREATE OPERATOR CLASS converge.pncounter_ops FOR TYPE converge.pncounter USING hash AS
 	OPERATOR 1 converge.=,
 	FUNCTION 1 converge.pncounter_hash(converge.pncounter),
 	FUNCTION 2 converge.pncounter_hash_extended(converge.pncounter, bigint);
@@ -3128,7 +3782,7 @@ CREATE OPERATOR converge.*>= (
 COMMENT ON OPERATOR converge.*>= (converge.pncounter, converge.pncounter) IS
 	'sorts after or equal';
 
-CREATE OPERATOR CLASS converge.pncounter_ops DEFAULT FOR TYPE converge.pncounter USING btree AS
+CREATE OPERATOR CLASS converge.pncounter_ops FOR TYPE converge.pncounter USING btree AS
 	OPERATOR 1 converge.*<,
 	OPERATOR 2 converge.*<=,
 	OPERATOR 3 converge.=,
@@ -3142,16 +3796,15 @@ COMMENT ON OPERATOR FAMILY converge.pncounter_ops USING btree IS
 
 
 CREATE FUNCTION converge.pncounter_value_eq(converge.pncounter, converge.pncounter) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE
-	SUPPORT converge.value_eq_support;
+	AS 'MODULE_PATHNAME', 'reading_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.pncounter_value_eq(converge.pncounter, converge.pncounter) IS
 	'implementation of operator =';
 
 CREATE FUNCTION converge.pncounter_value_ne(converge.pncounter, converge.pncounter) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+	AS 'MODULE_PATHNAME', 'reading_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.pncounter_value_ne(converge.pncounter, converge.pncounter) IS
 	'implementation of operator <>';
-
+--
 
 CREATE OPERATOR pg_catalog.= (
 	FUNCTION = converge.pncounter_value_eq,
@@ -3160,10 +3813,120 @@ CREATE OPERATOR pg_catalog.= (
 	COMMUTATOR = OPERATOR(pg_catalog.=),
 	NEGATOR = OPERATOR(pg_catalog.<>),
 	RESTRICT = eqsel,
-	JOIN = eqjoinsel
+	JOIN = eqjoinsel,
+	HASHES, MERGES
 );
 COMMENT ON OPERATOR pg_catalog.= (converge.pncounter, converge.pncounter) IS
 	'equal';
+
+
+
+CREATE FUNCTION converge.pncounter_value_lt(converge.pncounter, converge.pncounter) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_lt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.pncounter_value_lt(converge.pncounter, converge.pncounter) IS
+	'implementation of operator <';
+
+CREATE OPERATOR converge_internal.< (
+	FUNCTION = converge.pncounter_value_lt,
+	LEFTARG = converge.pncounter,
+	RIGHTARG = converge.pncounter,
+	COMMUTATOR = OPERATOR(converge_internal.>),
+	NEGATOR = OPERATOR(converge_internal.>=),
+	RESTRICT = scalarltsel,
+	JOIN = scalarltjoinsel
+);
+COMMENT ON OPERATOR converge_internal.< (converge.pncounter, converge.pncounter) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.pncounter_value_le(converge.pncounter, converge.pncounter) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_le' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.pncounter_value_le(converge.pncounter, converge.pncounter) IS
+	'implementation of operator <=';
+
+CREATE OPERATOR converge_internal.<= (
+	FUNCTION = converge.pncounter_value_le,
+	LEFTARG = converge.pncounter,
+	RIGHTARG = converge.pncounter,
+	COMMUTATOR = OPERATOR(converge_internal.>=),
+	NEGATOR = OPERATOR(converge_internal.>),
+	RESTRICT = scalarlesel,
+	JOIN = scalarlejoinsel
+);
+COMMENT ON OPERATOR converge_internal.<= (converge.pncounter, converge.pncounter) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.pncounter_value_gt(converge.pncounter, converge.pncounter) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_gt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.pncounter_value_gt(converge.pncounter, converge.pncounter) IS
+	'implementation of operator >';
+
+CREATE OPERATOR converge_internal.> (
+	FUNCTION = converge.pncounter_value_gt,
+	LEFTARG = converge.pncounter,
+	RIGHTARG = converge.pncounter,
+	COMMUTATOR = OPERATOR(converge_internal.<),
+	NEGATOR = OPERATOR(converge_internal.<=),
+	RESTRICT = scalargtsel,
+	JOIN = scalargtjoinsel
+);
+COMMENT ON OPERATOR converge_internal.> (converge.pncounter, converge.pncounter) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.pncounter_value_ge(converge.pncounter, converge.pncounter) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_ge' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.pncounter_value_ge(converge.pncounter, converge.pncounter) IS
+	'implementation of operator >=';
+
+CREATE OPERATOR converge_internal.>= (
+	FUNCTION = converge.pncounter_value_ge,
+	LEFTARG = converge.pncounter,
+	RIGHTARG = converge.pncounter,
+	COMMUTATOR = OPERATOR(converge_internal.<=),
+	NEGATOR = OPERATOR(converge_internal.<),
+	RESTRICT = scalargesel,
+	JOIN = scalargejoinsel
+);
+COMMENT ON OPERATOR converge_internal.>= (converge.pncounter, converge.pncounter) IS
+	'order by plain value';
+
+CREATE FUNCTION converge.pncounter_value_cmp(converge.pncounter, converge.pncounter) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_sort_cmp' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.pncounter_value_cmp(converge.pncounter, converge.pncounter) IS
+	'less-equal-greater';
+
+CREATE OPERATOR CLASS converge.pncounter_value_ops DEFAULT FOR TYPE converge.pncounter USING btree AS
+	OPERATOR 1 converge_internal.<,
+	OPERATOR 2 converge_internal.<=,
+	OPERATOR 3 pg_catalog.=,
+	OPERATOR 4 converge_internal.>=,
+	OPERATOR 5 converge_internal.>,
+	FUNCTION 1 converge.pncounter_value_cmp(converge.pncounter, converge.pncounter);
+COMMENT ON OPERATOR CLASS converge.pncounter_value_ops USING btree IS
+	'order by plain value';
+COMMENT ON OPERATOR FAMILY converge.pncounter_value_ops USING btree IS
+	'order by plain value';
+
+CREATE FUNCTION converge.pncounter_value_hash(converge.pncounter) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_hash' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.pncounter_value_hash(converge.pncounter) IS
+	'hash';
+
+CREATE FUNCTION converge.pncounter_value_hash_extended(converge.pncounter, bigint) RETURNS bigint
+	AS 'MODULE_PATHNAME', 'reading_hash_extended' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.pncounter_value_hash_extended(converge.pncounter, bigint) IS
+	'hash';
+
+CREATE OPERATOR CLASS converge.pncounter_value_ops DEFAULT FOR TYPE converge.pncounter USING hash AS
+	OPERATOR 1 pg_catalog.=,
+	FUNCTION 1 converge.pncounter_value_hash(converge.pncounter),
+	FUNCTION 2 converge.pncounter_value_hash_extended(converge.pncounter, bigint);
+COMMENT ON OPERATOR CLASS converge.pncounter_value_ops USING hash IS
+	'equality by plain value';
+COMMENT ON OPERATOR FAMILY converge.pncounter_value_ops USING hash IS
+	'equality by plain value';
 
 CREATE OPERATOR pg_catalog.<> (
 	FUNCTION = converge.pncounter_value_ne,
@@ -3178,6 +3941,10 @@ COMMENT ON OPERATOR pg_catalog.<> (converge.pncounter, converge.pncounter) IS
 	'not equal';
 COMMENT ON TYPE converge.pncounter IS
 	'counter that goes up and down, as in 2 {london 5@770000000000001 -3@770000000000002}';
+
+
+ALTER OPERATOR FAMILY converge.pncounter_value_ops USING btree ADD
+	FUNCTION 2 (converge.pncounter, converge.pncounter) converge_internal.counter_sort_support(internal);
 
 
 CREATE FUNCTION converge.pncounter(bigint) RETURNS converge.pncounter
@@ -4441,7 +5208,7 @@ CREATE OPERATOR converge.= (
 	NEGATOR = OPERATOR(converge.<>),
 	RESTRICT = eqsel,
 	JOIN = eqjoinsel,
-	HASHES
+	MERGES
 );
 COMMENT ON OPERATOR converge.= (converge.bcounter, converge.bcounter) IS
 	'equal states, which is more than equal values';
@@ -4468,7 +5235,7 @@ CREATE FUNCTION converge.bcounter_hash_extended(converge.bcounter, bigint) RETUR
 COMMENT ON FUNCTION converge.bcounter_hash_extended(converge.bcounter, bigint) IS
 	'hash';
 
-CREATE OPERATOR CLASS converge.bcounter_ops DEFAULT FOR TYPE converge.bcounter USING hash AS
+CREATE OPERATOR CLASS converge.bcounter_ops FOR TYPE converge.bcounter USING hash AS
 	OPERATOR 1 converge.=,
 	FUNCTION 1 converge.bcounter_hash(converge.bcounter),
 	FUNCTION 2 converge.bcounter_hash_extended(converge.bcounter, bigint);
@@ -4551,7 +5318,7 @@ CREATE OPERATOR converge.*>= (
 COMMENT ON OPERATOR converge.*>= (converge.bcounter, converge.bcounter) IS
 	'sorts after or equal';
 
-CREATE OPERATOR CLASS converge.bcounter_ops DEFAULT FOR TYPE converge.bcounter USING btree AS
+CREATE OPERATOR CLASS converge.bcounter_ops FOR TYPE converge.bcounter USING btree AS
 	OPERATOR 1 converge.*<,
 	OPERATOR 2 converge.*<=,
 	OPERATOR 3 converge.=,
@@ -4565,16 +5332,15 @@ COMMENT ON OPERATOR FAMILY converge.bcounter_ops USING btree IS
 
 
 CREATE FUNCTION converge.bcounter_value_eq(converge.bcounter, converge.bcounter) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE
-	SUPPORT converge.value_eq_support;
+	AS 'MODULE_PATHNAME', 'reading_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.bcounter_value_eq(converge.bcounter, converge.bcounter) IS
 	'implementation of operator =';
 
 CREATE FUNCTION converge.bcounter_value_ne(converge.bcounter, converge.bcounter) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+	AS 'MODULE_PATHNAME', 'reading_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.bcounter_value_ne(converge.bcounter, converge.bcounter) IS
 	'implementation of operator <>';
-
+--
 
 CREATE OPERATOR pg_catalog.= (
 	FUNCTION = converge.bcounter_value_eq,
@@ -4583,10 +5349,120 @@ CREATE OPERATOR pg_catalog.= (
 	COMMUTATOR = OPERATOR(pg_catalog.=),
 	NEGATOR = OPERATOR(pg_catalog.<>),
 	RESTRICT = eqsel,
-	JOIN = eqjoinsel
+	JOIN = eqjoinsel,
+	HASHES, MERGES
 );
 COMMENT ON OPERATOR pg_catalog.= (converge.bcounter, converge.bcounter) IS
 	'equal';
+
+
+
+CREATE FUNCTION converge.bcounter_value_lt(converge.bcounter, converge.bcounter) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_lt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.bcounter_value_lt(converge.bcounter, converge.bcounter) IS
+	'implementation of operator <';
+
+CREATE OPERATOR converge_internal.< (
+	FUNCTION = converge.bcounter_value_lt,
+	LEFTARG = converge.bcounter,
+	RIGHTARG = converge.bcounter,
+	COMMUTATOR = OPERATOR(converge_internal.>),
+	NEGATOR = OPERATOR(converge_internal.>=),
+	RESTRICT = scalarltsel,
+	JOIN = scalarltjoinsel
+);
+COMMENT ON OPERATOR converge_internal.< (converge.bcounter, converge.bcounter) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.bcounter_value_le(converge.bcounter, converge.bcounter) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_le' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.bcounter_value_le(converge.bcounter, converge.bcounter) IS
+	'implementation of operator <=';
+
+CREATE OPERATOR converge_internal.<= (
+	FUNCTION = converge.bcounter_value_le,
+	LEFTARG = converge.bcounter,
+	RIGHTARG = converge.bcounter,
+	COMMUTATOR = OPERATOR(converge_internal.>=),
+	NEGATOR = OPERATOR(converge_internal.>),
+	RESTRICT = scalarlesel,
+	JOIN = scalarlejoinsel
+);
+COMMENT ON OPERATOR converge_internal.<= (converge.bcounter, converge.bcounter) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.bcounter_value_gt(converge.bcounter, converge.bcounter) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_gt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.bcounter_value_gt(converge.bcounter, converge.bcounter) IS
+	'implementation of operator >';
+
+CREATE OPERATOR converge_internal.> (
+	FUNCTION = converge.bcounter_value_gt,
+	LEFTARG = converge.bcounter,
+	RIGHTARG = converge.bcounter,
+	COMMUTATOR = OPERATOR(converge_internal.<),
+	NEGATOR = OPERATOR(converge_internal.<=),
+	RESTRICT = scalargtsel,
+	JOIN = scalargtjoinsel
+);
+COMMENT ON OPERATOR converge_internal.> (converge.bcounter, converge.bcounter) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.bcounter_value_ge(converge.bcounter, converge.bcounter) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_ge' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.bcounter_value_ge(converge.bcounter, converge.bcounter) IS
+	'implementation of operator >=';
+
+CREATE OPERATOR converge_internal.>= (
+	FUNCTION = converge.bcounter_value_ge,
+	LEFTARG = converge.bcounter,
+	RIGHTARG = converge.bcounter,
+	COMMUTATOR = OPERATOR(converge_internal.<=),
+	NEGATOR = OPERATOR(converge_internal.<),
+	RESTRICT = scalargesel,
+	JOIN = scalargejoinsel
+);
+COMMENT ON OPERATOR converge_internal.>= (converge.bcounter, converge.bcounter) IS
+	'order by plain value';
+
+CREATE FUNCTION converge.bcounter_value_cmp(converge.bcounter, converge.bcounter) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_sort_cmp' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.bcounter_value_cmp(converge.bcounter, converge.bcounter) IS
+	'less-equal-greater';
+
+CREATE OPERATOR CLASS converge.bcounter_value_ops DEFAULT FOR TYPE converge.bcounter USING btree AS
+	OPERATOR 1 converge_internal.<,
+	OPERATOR 2 converge_internal.<=,
+	OPERATOR 3 pg_catalog.=,
+	OPERATOR 4 converge_internal.>=,
+	OPERATOR 5 converge_internal.>,
+	FUNCTION 1 converge.bcounter_value_cmp(converge.bcounter, converge.bcounter);
+COMMENT ON OPERATOR CLASS converge.bcounter_value_ops USING btree IS
+	'order by plain value';
+COMMENT ON OPERATOR FAMILY converge.bcounter_value_ops USING btree IS
+	'order by plain value';
+
+CREATE FUNCTION converge.bcounter_value_hash(converge.bcounter) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_hash' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.bcounter_value_hash(converge.bcounter) IS
+	'hash';
+
+CREATE FUNCTION converge.bcounter_value_hash_extended(converge.bcounter, bigint) RETURNS bigint
+	AS 'MODULE_PATHNAME', 'reading_hash_extended' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.bcounter_value_hash_extended(converge.bcounter, bigint) IS
+	'hash';
+
+CREATE OPERATOR CLASS converge.bcounter_value_ops DEFAULT FOR TYPE converge.bcounter USING hash AS
+	OPERATOR 1 pg_catalog.=,
+	FUNCTION 1 converge.bcounter_value_hash(converge.bcounter),
+	FUNCTION 2 converge.bcounter_value_hash_extended(converge.bcounter, bigint);
+COMMENT ON OPERATOR CLASS converge.bcounter_value_ops USING hash IS
+	'equality by plain value';
+COMMENT ON OPERATOR FAMILY converge.bcounter_value_ops USING hash IS
+	'equality by plain value';
 
 CREATE OPERATOR pg_catalog.<> (
 	FUNCTION = converge.bcounter_value_ne,
@@ -4601,6 +5477,10 @@ COMMENT ON OPERATOR pg_catalog.<> (converge.bcounter, converge.bcounter) IS
 	'not equal';
 COMMENT ON TYPE converge.bcounter IS
 	'counter that never goes below a bound, as in 7 >= 0 {london +10@770000000000001 -3@770000000000002}';
+
+
+ALTER OPERATOR FAMILY converge.bcounter_value_ops USING btree ADD
+	FUNCTION 2 (converge.bcounter, converge.bcounter) converge_internal.counter_sort_support(internal);
 
 -- Updates
 
@@ -5879,7 +6759,7 @@ CREATE OPERATOR converge.= (
 	NEGATOR = OPERATOR(converge.<>),
 	RESTRICT = eqsel,
 	JOIN = eqjoinsel,
-	HASHES
+	MERGES
 );
 COMMENT ON OPERATOR converge.= (converge.maxreg, converge.maxreg) IS
 	'equal states, which is more than equal values';
@@ -5906,7 +6786,7 @@ CREATE FUNCTION converge.maxreg_hash_extended(converge.maxreg, bigint) RETURNS b
 COMMENT ON FUNCTION converge.maxreg_hash_extended(converge.maxreg, bigint) IS
 	'hash';
 
-CREATE OPERATOR CLASS converge.maxreg_ops DEFAULT FOR TYPE converge.maxreg USING hash AS
+CREATE OPERATOR CLASS converge.maxreg_ops FOR TYPE converge.maxreg USING hash AS
 	OPERATOR 1 converge.=,
 	FUNCTION 1 converge.maxreg_hash(converge.maxreg),
 	FUNCTION 2 converge.maxreg_hash_extended(converge.maxreg, bigint);
@@ -5989,7 +6869,7 @@ CREATE OPERATOR converge.*>= (
 COMMENT ON OPERATOR converge.*>= (converge.maxreg, converge.maxreg) IS
 	'sorts after or equal';
 
-CREATE OPERATOR CLASS converge.maxreg_ops DEFAULT FOR TYPE converge.maxreg USING btree AS
+CREATE OPERATOR CLASS converge.maxreg_ops FOR TYPE converge.maxreg USING btree AS
 	OPERATOR 1 converge.*<,
 	OPERATOR 2 converge.*<=,
 	OPERATOR 3 converge.=,
@@ -6003,16 +6883,15 @@ COMMENT ON OPERATOR FAMILY converge.maxreg_ops USING btree IS
 
 
 CREATE FUNCTION converge.maxreg_value_eq(converge.maxreg, converge.maxreg) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE
-	SUPPORT converge.value_eq_support;
+	AS 'MODULE_PATHNAME', 'reading_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.maxreg_value_eq(converge.maxreg, converge.maxreg) IS
 	'implementation of operator =';
 
 CREATE FUNCTION converge.maxreg_value_ne(converge.maxreg, converge.maxreg) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+	AS 'MODULE_PATHNAME', 'reading_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.maxreg_value_ne(converge.maxreg, converge.maxreg) IS
 	'implementation of operator <>';
-
+--
 
 CREATE OPERATOR pg_catalog.= (
 	FUNCTION = converge.maxreg_value_eq,
@@ -6021,10 +6900,120 @@ CREATE OPERATOR pg_catalog.= (
 	COMMUTATOR = OPERATOR(pg_catalog.=),
 	NEGATOR = OPERATOR(pg_catalog.<>),
 	RESTRICT = eqsel,
-	JOIN = eqjoinsel
+	JOIN = eqjoinsel,
+	HASHES, MERGES
 );
 COMMENT ON OPERATOR pg_catalog.= (converge.maxreg, converge.maxreg) IS
 	'equal';
+
+
+
+CREATE FUNCTION converge.maxreg_value_lt(converge.maxreg, converge.maxreg) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_lt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.maxreg_value_lt(converge.maxreg, converge.maxreg) IS
+	'implementation of operator <';
+
+CREATE OPERATOR converge_internal.< (
+	FUNCTION = converge.maxreg_value_lt,
+	LEFTARG = converge.maxreg,
+	RIGHTARG = converge.maxreg,
+	COMMUTATOR = OPERATOR(converge_internal.>),
+	NEGATOR = OPERATOR(converge_internal.>=),
+	RESTRICT = scalarltsel,
+	JOIN = scalarltjoinsel
+);
+COMMENT ON OPERATOR converge_internal.< (converge.maxreg, converge.maxreg) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.maxreg_value_le(converge.maxreg, converge.maxreg) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_le' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.maxreg_value_le(converge.maxreg, converge.maxreg) IS
+	'implementation of operator <=';
+
+CREATE OPERATOR converge_internal.<= (
+	FUNCTION = converge.maxreg_value_le,
+	LEFTARG = converge.maxreg,
+	RIGHTARG = converge.maxreg,
+	COMMUTATOR = OPERATOR(converge_internal.>=),
+	NEGATOR = OPERATOR(converge_internal.>),
+	RESTRICT = scalarlesel,
+	JOIN = scalarlejoinsel
+);
+COMMENT ON OPERATOR converge_internal.<= (converge.maxreg, converge.maxreg) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.maxreg_value_gt(converge.maxreg, converge.maxreg) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_gt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.maxreg_value_gt(converge.maxreg, converge.maxreg) IS
+	'implementation of operator >';
+
+CREATE OPERATOR converge_internal.> (
+	FUNCTION = converge.maxreg_value_gt,
+	LEFTARG = converge.maxreg,
+	RIGHTARG = converge.maxreg,
+	COMMUTATOR = OPERATOR(converge_internal.<),
+	NEGATOR = OPERATOR(converge_internal.<=),
+	RESTRICT = scalargtsel,
+	JOIN = scalargtjoinsel
+);
+COMMENT ON OPERATOR converge_internal.> (converge.maxreg, converge.maxreg) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.maxreg_value_ge(converge.maxreg, converge.maxreg) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_ge' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.maxreg_value_ge(converge.maxreg, converge.maxreg) IS
+	'implementation of operator >=';
+
+CREATE OPERATOR converge_internal.>= (
+	FUNCTION = converge.maxreg_value_ge,
+	LEFTARG = converge.maxreg,
+	RIGHTARG = converge.maxreg,
+	COMMUTATOR = OPERATOR(converge_internal.<=),
+	NEGATOR = OPERATOR(converge_internal.<),
+	RESTRICT = scalargesel,
+	JOIN = scalargejoinsel
+);
+COMMENT ON OPERATOR converge_internal.>= (converge.maxreg, converge.maxreg) IS
+	'order by plain value';
+
+CREATE FUNCTION converge.maxreg_value_cmp(converge.maxreg, converge.maxreg) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_sort_cmp' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.maxreg_value_cmp(converge.maxreg, converge.maxreg) IS
+	'less-equal-greater';
+
+CREATE OPERATOR CLASS converge.maxreg_value_ops DEFAULT FOR TYPE converge.maxreg USING btree AS
+	OPERATOR 1 converge_internal.<,
+	OPERATOR 2 converge_internal.<=,
+	OPERATOR 3 pg_catalog.=,
+	OPERATOR 4 converge_internal.>=,
+	OPERATOR 5 converge_internal.>,
+	FUNCTION 1 converge.maxreg_value_cmp(converge.maxreg, converge.maxreg);
+COMMENT ON OPERATOR CLASS converge.maxreg_value_ops USING btree IS
+	'order by plain value';
+COMMENT ON OPERATOR FAMILY converge.maxreg_value_ops USING btree IS
+	'order by plain value';
+
+CREATE FUNCTION converge.maxreg_value_hash(converge.maxreg) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_hash' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.maxreg_value_hash(converge.maxreg) IS
+	'hash';
+
+CREATE FUNCTION converge.maxreg_value_hash_extended(converge.maxreg, bigint) RETURNS bigint
+	AS 'MODULE_PATHNAME', 'reading_hash_extended' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.maxreg_value_hash_extended(converge.maxreg, bigint) IS
+	'hash';
+
+CREATE OPERATOR CLASS converge.maxreg_value_ops DEFAULT FOR TYPE converge.maxreg USING hash AS
+	OPERATOR 1 pg_catalog.=,
+	FUNCTION 1 converge.maxreg_value_hash(converge.maxreg),
+	FUNCTION 2 converge.maxreg_value_hash_extended(converge.maxreg, bigint);
+COMMENT ON OPERATOR CLASS converge.maxreg_value_ops USING hash IS
+	'equality by plain value';
+COMMENT ON OPERATOR FAMILY converge.maxreg_value_ops USING hash IS
+	'equality by plain value';
 
 CREATE OPERATOR pg_catalog.<> (
 	FUNCTION = converge.maxreg_value_ne,
@@ -7422,7 +8411,7 @@ CREATE OPERATOR converge.= (
 	NEGATOR = OPERATOR(converge.<>),
 	RESTRICT = eqsel,
 	JOIN = eqjoinsel,
-	HASHES
+	MERGES
 );
 COMMENT ON OPERATOR converge.= (converge.minreg, converge.minreg) IS
 	'equal states, which is more than equal values';
@@ -7449,7 +8438,7 @@ CREATE FUNCTION converge.minreg_hash_extended(converge.minreg, bigint) RETURNS b
 COMMENT ON FUNCTION converge.minreg_hash_extended(converge.minreg, bigint) IS
 	'hash';
 
-CREATE OPERATOR CLASS converge.minreg_ops DEFAULT FOR TYPE converge.minreg USING hash AS
+CREATE OPERATOR CLASS converge.minreg_ops FOR TYPE converge.minreg USING hash AS
 	OPERATOR 1 converge.=,
 	FUNCTION 1 converge.minreg_hash(converge.minreg),
 	FUNCTION 2 converge.minreg_hash_extended(converge.minreg, bigint);
@@ -7532,7 +8521,7 @@ CREATE OPERATOR converge.*>= (
 COMMENT ON OPERATOR converge.*>= (converge.minreg, converge.minreg) IS
 	'sorts after or equal';
 
-CREATE OPERATOR CLASS converge.minreg_ops DEFAULT FOR TYPE converge.minreg USING btree AS
+CREATE OPERATOR CLASS converge.minreg_ops FOR TYPE converge.minreg USING btree AS
 	OPERATOR 1 converge.*<,
 	OPERATOR 2 converge.*<=,
 	OPERATOR 3 converge.=,
@@ -7546,16 +8535,15 @@ COMMENT ON OPERATOR FAMILY converge.minreg_ops USING btree IS
 
 
 CREATE FUNCTION converge.minreg_value_eq(converge.minreg, converge.minreg) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE
-	SUPPORT converge.value_eq_support;
+	AS 'MODULE_PATHNAME', 'reading_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.minreg_value_eq(converge.minreg, converge.minreg) IS
 	'implementation of operator =';
 
 CREATE FUNCTION converge.minreg_value_ne(converge.minreg, converge.minreg) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+	AS 'MODULE_PATHNAME', 'reading_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.minreg_value_ne(converge.minreg, converge.minreg) IS
 	'implementation of operator <>';
-
+--
 
 CREATE OPERATOR pg_catalog.= (
 	FUNCTION = converge.minreg_value_eq,
@@ -7564,10 +8552,120 @@ CREATE OPERATOR pg_catalog.= (
 	COMMUTATOR = OPERATOR(pg_catalog.=),
 	NEGATOR = OPERATOR(pg_catalog.<>),
 	RESTRICT = eqsel,
-	JOIN = eqjoinsel
+	JOIN = eqjoinsel,
+	HASHES, MERGES
 );
 COMMENT ON OPERATOR pg_catalog.= (converge.minreg, converge.minreg) IS
 	'equal';
+
+
+
+CREATE FUNCTION converge.minreg_value_lt(converge.minreg, converge.minreg) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_lt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.minreg_value_lt(converge.minreg, converge.minreg) IS
+	'implementation of operator <';
+
+CREATE OPERATOR converge_internal.< (
+	FUNCTION = converge.minreg_value_lt,
+	LEFTARG = converge.minreg,
+	RIGHTARG = converge.minreg,
+	COMMUTATOR = OPERATOR(converge_internal.>),
+	NEGATOR = OPERATOR(converge_internal.>=),
+	RESTRICT = scalarltsel,
+	JOIN = scalarltjoinsel
+);
+COMMENT ON OPERATOR converge_internal.< (converge.minreg, converge.minreg) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.minreg_value_le(converge.minreg, converge.minreg) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_le' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.minreg_value_le(converge.minreg, converge.minreg) IS
+	'implementation of operator <=';
+
+CREATE OPERATOR converge_internal.<= (
+	FUNCTION = converge.minreg_value_le,
+	LEFTARG = converge.minreg,
+	RIGHTARG = converge.minreg,
+	COMMUTATOR = OPERATOR(converge_internal.>=),
+	NEGATOR = OPERATOR(converge_internal.>),
+	RESTRICT = scalarlesel,
+	JOIN = scalarlejoinsel
+);
+COMMENT ON OPERATOR converge_internal.<= (converge.minreg, converge.minreg) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.minreg_value_gt(converge.minreg, converge.minreg) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_gt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.minreg_value_gt(converge.minreg, converge.minreg) IS
+	'implementation of operator >';
+
+CREATE OPERATOR converge_internal.> (
+	FUNCTION = converge.minreg_value_gt,
+	LEFTARG = converge.minreg,
+	RIGHTARG = converge.minreg,
+	COMMUTATOR = OPERATOR(converge_internal.<),
+	NEGATOR = OPERATOR(converge_internal.<=),
+	RESTRICT = scalargtsel,
+	JOIN = scalargtjoinsel
+);
+COMMENT ON OPERATOR converge_internal.> (converge.minreg, converge.minreg) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.minreg_value_ge(converge.minreg, converge.minreg) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_ge' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.minreg_value_ge(converge.minreg, converge.minreg) IS
+	'implementation of operator >=';
+
+CREATE OPERATOR converge_internal.>= (
+	FUNCTION = converge.minreg_value_ge,
+	LEFTARG = converge.minreg,
+	RIGHTARG = converge.minreg,
+	COMMUTATOR = OPERATOR(converge_internal.<=),
+	NEGATOR = OPERATOR(converge_internal.<),
+	RESTRICT = scalargesel,
+	JOIN = scalargejoinsel
+);
+COMMENT ON OPERATOR converge_internal.>= (converge.minreg, converge.minreg) IS
+	'order by plain value';
+
+CREATE FUNCTION converge.minreg_value_cmp(converge.minreg, converge.minreg) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_sort_cmp' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.minreg_value_cmp(converge.minreg, converge.minreg) IS
+	'less-equal-greater';
+
+CREATE OPERATOR CLASS converge.minreg_value_ops DEFAULT FOR TYPE converge.minreg USING btree AS
+	OPERATOR 1 converge_internal.<,
+	OPERATOR 2 converge_internal.<=,
+	OPERATOR 3 pg_catalog.=,
+	OPERATOR 4 converge_internal.>=,
+	OPERATOR 5 converge_internal.>,
+	FUNCTION 1 converge.minreg_value_cmp(converge.minreg, converge.minreg);
+COMMENT ON OPERATOR CLASS converge.minreg_value_ops USING btree IS
+	'order by plain value';
+COMMENT ON OPERATOR FAMILY converge.minreg_value_ops USING btree IS
+	'order by plain value';
+
+CREATE FUNCTION converge.minreg_value_hash(converge.minreg) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_hash' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.minreg_value_hash(converge.minreg) IS
+	'hash';
+
+CREATE FUNCTION converge.minreg_value_hash_extended(converge.minreg, bigint) RETURNS bigint
+	AS 'MODULE_PATHNAME', 'reading_hash_extended' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.minreg_value_hash_extended(converge.minreg, bigint) IS
+	'hash';
+
+CREATE OPERATOR CLASS converge.minreg_value_ops DEFAULT FOR TYPE converge.minreg USING hash AS
+	OPERATOR 1 pg_catalog.=,
+	FUNCTION 1 converge.minreg_value_hash(converge.minreg),
+	FUNCTION 2 converge.minreg_value_hash_extended(converge.minreg, bigint);
+COMMENT ON OPERATOR CLASS converge.minreg_value_ops USING hash IS
+	'equality by plain value';
+COMMENT ON OPERATOR FAMILY converge.minreg_value_ops USING hash IS
+	'equality by plain value';
 
 CREATE OPERATOR pg_catalog.<> (
 	FUNCTION = converge.minreg_value_ne,
@@ -8965,7 +10063,7 @@ CREATE OPERATOR converge.= (
 	NEGATOR = OPERATOR(converge.<>),
 	RESTRICT = eqsel,
 	JOIN = eqjoinsel,
-	HASHES
+	MERGES
 );
 COMMENT ON OPERATOR converge.= (converge.lwwreg, converge.lwwreg) IS
 	'equal states, which is more than equal values';
@@ -8992,7 +10090,7 @@ CREATE FUNCTION converge.lwwreg_hash_extended(converge.lwwreg, bigint) RETURNS b
 COMMENT ON FUNCTION converge.lwwreg_hash_extended(converge.lwwreg, bigint) IS
 	'hash';
 
-CREATE OPERATOR CLASS converge.lwwreg_ops DEFAULT FOR TYPE converge.lwwreg USING hash AS
+CREATE OPERATOR CLASS converge.lwwreg_ops FOR TYPE converge.lwwreg USING hash AS
 	OPERATOR 1 converge.=,
 	FUNCTION 1 converge.lwwreg_hash(converge.lwwreg),
 	FUNCTION 2 converge.lwwreg_hash_extended(converge.lwwreg, bigint);
@@ -9075,7 +10173,7 @@ CREATE OPERATOR converge.*>= (
 COMMENT ON OPERATOR converge.*>= (converge.lwwreg, converge.lwwreg) IS
 	'sorts after or equal';
 
-CREATE OPERATOR CLASS converge.lwwreg_ops DEFAULT FOR TYPE converge.lwwreg USING btree AS
+CREATE OPERATOR CLASS converge.lwwreg_ops FOR TYPE converge.lwwreg USING btree AS
 	OPERATOR 1 converge.*<,
 	OPERATOR 2 converge.*<=,
 	OPERATOR 3 converge.=,
@@ -9089,16 +10187,15 @@ COMMENT ON OPERATOR FAMILY converge.lwwreg_ops USING btree IS
 
 
 CREATE FUNCTION converge.lwwreg_value_eq(converge.lwwreg, converge.lwwreg) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE
-	SUPPORT converge.value_eq_support;
+	AS 'MODULE_PATHNAME', 'reading_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.lwwreg_value_eq(converge.lwwreg, converge.lwwreg) IS
 	'implementation of operator =';
 
 CREATE FUNCTION converge.lwwreg_value_ne(converge.lwwreg, converge.lwwreg) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+	AS 'MODULE_PATHNAME', 'reading_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.lwwreg_value_ne(converge.lwwreg, converge.lwwreg) IS
 	'implementation of operator <>';
-
+--
 
 CREATE OPERATOR pg_catalog.= (
 	FUNCTION = converge.lwwreg_value_eq,
@@ -9107,10 +10204,120 @@ CREATE OPERATOR pg_catalog.= (
 	COMMUTATOR = OPERATOR(pg_catalog.=),
 	NEGATOR = OPERATOR(pg_catalog.<>),
 	RESTRICT = eqsel,
-	JOIN = eqjoinsel
+	JOIN = eqjoinsel,
+	HASHES, MERGES
 );
 COMMENT ON OPERATOR pg_catalog.= (converge.lwwreg, converge.lwwreg) IS
 	'equal';
+
+
+
+CREATE FUNCTION converge.lwwreg_value_lt(converge.lwwreg, converge.lwwreg) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_lt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.lwwreg_value_lt(converge.lwwreg, converge.lwwreg) IS
+	'implementation of operator <';
+
+CREATE OPERATOR converge_internal.< (
+	FUNCTION = converge.lwwreg_value_lt,
+	LEFTARG = converge.lwwreg,
+	RIGHTARG = converge.lwwreg,
+	COMMUTATOR = OPERATOR(converge_internal.>),
+	NEGATOR = OPERATOR(converge_internal.>=),
+	RESTRICT = scalarltsel,
+	JOIN = scalarltjoinsel
+);
+COMMENT ON OPERATOR converge_internal.< (converge.lwwreg, converge.lwwreg) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.lwwreg_value_le(converge.lwwreg, converge.lwwreg) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_le' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.lwwreg_value_le(converge.lwwreg, converge.lwwreg) IS
+	'implementation of operator <=';
+
+CREATE OPERATOR converge_internal.<= (
+	FUNCTION = converge.lwwreg_value_le,
+	LEFTARG = converge.lwwreg,
+	RIGHTARG = converge.lwwreg,
+	COMMUTATOR = OPERATOR(converge_internal.>=),
+	NEGATOR = OPERATOR(converge_internal.>),
+	RESTRICT = scalarlesel,
+	JOIN = scalarlejoinsel
+);
+COMMENT ON OPERATOR converge_internal.<= (converge.lwwreg, converge.lwwreg) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.lwwreg_value_gt(converge.lwwreg, converge.lwwreg) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_gt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.lwwreg_value_gt(converge.lwwreg, converge.lwwreg) IS
+	'implementation of operator >';
+
+CREATE OPERATOR converge_internal.> (
+	FUNCTION = converge.lwwreg_value_gt,
+	LEFTARG = converge.lwwreg,
+	RIGHTARG = converge.lwwreg,
+	COMMUTATOR = OPERATOR(converge_internal.<),
+	NEGATOR = OPERATOR(converge_internal.<=),
+	RESTRICT = scalargtsel,
+	JOIN = scalargtjoinsel
+);
+COMMENT ON OPERATOR converge_internal.> (converge.lwwreg, converge.lwwreg) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.lwwreg_value_ge(converge.lwwreg, converge.lwwreg) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_ge' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.lwwreg_value_ge(converge.lwwreg, converge.lwwreg) IS
+	'implementation of operator >=';
+
+CREATE OPERATOR converge_internal.>= (
+	FUNCTION = converge.lwwreg_value_ge,
+	LEFTARG = converge.lwwreg,
+	RIGHTARG = converge.lwwreg,
+	COMMUTATOR = OPERATOR(converge_internal.<=),
+	NEGATOR = OPERATOR(converge_internal.<),
+	RESTRICT = scalargesel,
+	JOIN = scalargejoinsel
+);
+COMMENT ON OPERATOR converge_internal.>= (converge.lwwreg, converge.lwwreg) IS
+	'order by plain value';
+
+CREATE FUNCTION converge.lwwreg_value_cmp(converge.lwwreg, converge.lwwreg) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_sort_cmp' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.lwwreg_value_cmp(converge.lwwreg, converge.lwwreg) IS
+	'less-equal-greater';
+
+CREATE OPERATOR CLASS converge.lwwreg_value_ops DEFAULT FOR TYPE converge.lwwreg USING btree AS
+	OPERATOR 1 converge_internal.<,
+	OPERATOR 2 converge_internal.<=,
+	OPERATOR 3 pg_catalog.=,
+	OPERATOR 4 converge_internal.>=,
+	OPERATOR 5 converge_internal.>,
+	FUNCTION 1 converge.lwwreg_value_cmp(converge.lwwreg, converge.lwwreg);
+COMMENT ON OPERATOR CLASS converge.lwwreg_value_ops USING btree IS
+	'order by plain value';
+COMMENT ON OPERATOR FAMILY converge.lwwreg_value_ops USING btree IS
+	'order by plain value';
+
+CREATE FUNCTION converge.lwwreg_value_hash(converge.lwwreg) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_hash' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.lwwreg_value_hash(converge.lwwreg) IS
+	'hash';
+
+CREATE FUNCTION converge.lwwreg_value_hash_extended(converge.lwwreg, bigint) RETURNS bigint
+	AS 'MODULE_PATHNAME', 'reading_hash_extended' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.lwwreg_value_hash_extended(converge.lwwreg, bigint) IS
+	'hash';
+
+CREATE OPERATOR CLASS converge.lwwreg_value_ops DEFAULT FOR TYPE converge.lwwreg USING hash AS
+	OPERATOR 1 pg_catalog.=,
+	FUNCTION 1 converge.lwwreg_value_hash(converge.lwwreg),
+	FUNCTION 2 converge.lwwreg_value_hash_extended(converge.lwwreg, bigint);
+COMMENT ON OPERATOR CLASS converge.lwwreg_value_ops USING hash IS
+	'equality by plain value';
+COMMENT ON OPERATOR FAMILY converge.lwwreg_value_ops USING hash IS
+	'equality by plain value';
 
 CREATE OPERATOR pg_catalog.<> (
 	FUNCTION = converge.lwwreg_value_ne,
@@ -9379,7 +10586,7 @@ CREATE OPERATOR converge.= (
 	NEGATOR = OPERATOR(converge.<>),
 	RESTRICT = eqsel,
 	JOIN = eqjoinsel,
-	HASHES
+	MERGES
 );
 COMMENT ON OPERATOR converge.= (converge.mvreg, converge.mvreg) IS
 	'equal states, which is more than equal values';
@@ -9406,7 +10613,7 @@ CREATE FUNCTION converge.mvreg_hash_extended(converge.mvreg, bigint) RETURNS big
 COMMENT ON FUNCTION converge.mvreg_hash_extended(converge.mvreg, bigint) IS
 	'hash';
 
-CREATE OPERATOR CLASS converge.mvreg_ops DEFAULT FOR TYPE converge.mvreg USING hash AS
+CREATE OPERATOR CLASS converge.mvreg_ops FOR TYPE converge.mvreg USING hash AS
 	OPERATOR 1 converge.=,
 	FUNCTION 1 converge.mvreg_hash(converge.mvreg),
 	FUNCTION 2 converge.mvreg_hash_extended(converge.mvreg, bigint);
@@ -9489,7 +10696,7 @@ CREATE OPERATOR converge.*>= (
 COMMENT ON OPERATOR converge.*>= (converge.mvreg, converge.mvreg) IS
 	'sorts after or equal';
 
-CREATE OPERATOR CLASS converge.mvreg_ops DEFAULT FOR TYPE converge.mvreg USING btree AS
+CREATE OPERATOR CLASS converge.mvreg_ops FOR TYPE converge.mvreg USING btree AS
 	OPERATOR 1 converge.*<,
 	OPERATOR 2 converge.*<=,
 	OPERATOR 3 converge.=,
@@ -9503,16 +10710,15 @@ COMMENT ON OPERATOR FAMILY converge.mvreg_ops USING btree IS
 
 
 CREATE FUNCTION converge.mvreg_value_eq(converge.mvreg, converge.mvreg) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE
-	SUPPORT converge.value_eq_support;
+	AS 'MODULE_PATHNAME', 'reading_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.mvreg_value_eq(converge.mvreg, converge.mvreg) IS
 	'implementation of operator =';
 
 CREATE FUNCTION converge.mvreg_value_ne(converge.mvreg, converge.mvreg) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+	AS 'MODULE_PATHNAME', 'reading_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.mvreg_value_ne(converge.mvreg, converge.mvreg) IS
 	'implementation of operator <>';
-
+--
 
 CREATE OPERATOR pg_catalog.= (
 	FUNCTION = converge.mvreg_value_eq,
@@ -9521,10 +10727,120 @@ CREATE OPERATOR pg_catalog.= (
 	COMMUTATOR = OPERATOR(pg_catalog.=),
 	NEGATOR = OPERATOR(pg_catalog.<>),
 	RESTRICT = eqsel,
-	JOIN = eqjoinsel
+	JOIN = eqjoinsel,
+	HASHES, MERGES
 );
 COMMENT ON OPERATOR pg_catalog.= (converge.mvreg, converge.mvreg) IS
 	'equal';
+
+
+
+CREATE FUNCTION converge.mvreg_value_lt(converge.mvreg, converge.mvreg) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_lt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.mvreg_value_lt(converge.mvreg, converge.mvreg) IS
+	'implementation of operator <';
+
+CREATE OPERATOR converge_internal.< (
+	FUNCTION = converge.mvreg_value_lt,
+	LEFTARG = converge.mvreg,
+	RIGHTARG = converge.mvreg,
+	COMMUTATOR = OPERATOR(converge_internal.>),
+	NEGATOR = OPERATOR(converge_internal.>=),
+	RESTRICT = scalarltsel,
+	JOIN = scalarltjoinsel
+);
+COMMENT ON OPERATOR converge_internal.< (converge.mvreg, converge.mvreg) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.mvreg_value_le(converge.mvreg, converge.mvreg) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_le' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.mvreg_value_le(converge.mvreg, converge.mvreg) IS
+	'implementation of operator <=';
+
+CREATE OPERATOR converge_internal.<= (
+	FUNCTION = converge.mvreg_value_le,
+	LEFTARG = converge.mvreg,
+	RIGHTARG = converge.mvreg,
+	COMMUTATOR = OPERATOR(converge_internal.>=),
+	NEGATOR = OPERATOR(converge_internal.>),
+	RESTRICT = scalarlesel,
+	JOIN = scalarlejoinsel
+);
+COMMENT ON OPERATOR converge_internal.<= (converge.mvreg, converge.mvreg) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.mvreg_value_gt(converge.mvreg, converge.mvreg) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_gt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.mvreg_value_gt(converge.mvreg, converge.mvreg) IS
+	'implementation of operator >';
+
+CREATE OPERATOR converge_internal.> (
+	FUNCTION = converge.mvreg_value_gt,
+	LEFTARG = converge.mvreg,
+	RIGHTARG = converge.mvreg,
+	COMMUTATOR = OPERATOR(converge_internal.<),
+	NEGATOR = OPERATOR(converge_internal.<=),
+	RESTRICT = scalargtsel,
+	JOIN = scalargtjoinsel
+);
+COMMENT ON OPERATOR converge_internal.> (converge.mvreg, converge.mvreg) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.mvreg_value_ge(converge.mvreg, converge.mvreg) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_ge' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.mvreg_value_ge(converge.mvreg, converge.mvreg) IS
+	'implementation of operator >=';
+
+CREATE OPERATOR converge_internal.>= (
+	FUNCTION = converge.mvreg_value_ge,
+	LEFTARG = converge.mvreg,
+	RIGHTARG = converge.mvreg,
+	COMMUTATOR = OPERATOR(converge_internal.<=),
+	NEGATOR = OPERATOR(converge_internal.<),
+	RESTRICT = scalargesel,
+	JOIN = scalargejoinsel
+);
+COMMENT ON OPERATOR converge_internal.>= (converge.mvreg, converge.mvreg) IS
+	'order by plain value';
+
+CREATE FUNCTION converge.mvreg_value_cmp(converge.mvreg, converge.mvreg) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_sort_cmp' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.mvreg_value_cmp(converge.mvreg, converge.mvreg) IS
+	'less-equal-greater';
+
+CREATE OPERATOR CLASS converge.mvreg_value_ops DEFAULT FOR TYPE converge.mvreg USING btree AS
+	OPERATOR 1 converge_internal.<,
+	OPERATOR 2 converge_internal.<=,
+	OPERATOR 3 pg_catalog.=,
+	OPERATOR 4 converge_internal.>=,
+	OPERATOR 5 converge_internal.>,
+	FUNCTION 1 converge.mvreg_value_cmp(converge.mvreg, converge.mvreg);
+COMMENT ON OPERATOR CLASS converge.mvreg_value_ops USING btree IS
+	'order by plain value';
+COMMENT ON OPERATOR FAMILY converge.mvreg_value_ops USING btree IS
+	'order by plain value';
+
+CREATE FUNCTION converge.mvreg_value_hash(converge.mvreg) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_hash' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.mvreg_value_hash(converge.mvreg) IS
+	'hash';
+
+CREATE FUNCTION converge.mvreg_value_hash_extended(converge.mvreg, bigint) RETURNS bigint
+	AS 'MODULE_PATHNAME', 'reading_hash_extended' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.mvreg_value_hash_extended(converge.mvreg, bigint) IS
+	'hash';
+
+CREATE OPERATOR CLASS converge.mvreg_value_ops DEFAULT FOR TYPE converge.mvreg USING hash AS
+	OPERATOR 1 pg_catalog.=,
+	FUNCTION 1 converge.mvreg_value_hash(converge.mvreg),
+	FUNCTION 2 converge.mvreg_value_hash_extended(converge.mvreg, bigint);
+COMMENT ON OPERATOR CLASS converge.mvreg_value_ops USING hash IS
+	'equality by plain value';
+COMMENT ON OPERATOR FAMILY converge.mvreg_value_ops USING hash IS
+	'equality by plain value';
 
 CREATE OPERATOR pg_catalog.<> (
 	FUNCTION = converge.mvreg_value_ne,
@@ -9793,7 +11109,7 @@ CREATE OPERATOR converge.= (
 	NEGATOR = OPERATOR(converge.<>),
 	RESTRICT = eqsel,
 	JOIN = eqjoinsel,
-	HASHES
+	MERGES
 );
 COMMENT ON OPERATOR converge.= (converge.ewflag, converge.ewflag) IS
 	'equal states, which is more than equal values';
@@ -9820,7 +11136,7 @@ CREATE FUNCTION converge.ewflag_hash_extended(converge.ewflag, bigint) RETURNS b
 COMMENT ON FUNCTION converge.ewflag_hash_extended(converge.ewflag, bigint) IS
 	'hash';
 
-CREATE OPERATOR CLASS converge.ewflag_ops DEFAULT FOR TYPE converge.ewflag USING hash AS
+CREATE OPERATOR CLASS converge.ewflag_ops FOR TYPE converge.ewflag USING hash AS
 	OPERATOR 1 converge.=,
 	FUNCTION 1 converge.ewflag_hash(converge.ewflag),
 	FUNCTION 2 converge.ewflag_hash_extended(converge.ewflag, bigint);
@@ -9903,7 +11219,7 @@ CREATE OPERATOR converge.*>= (
 COMMENT ON OPERATOR converge.*>= (converge.ewflag, converge.ewflag) IS
 	'sorts after or equal';
 
-CREATE OPERATOR CLASS converge.ewflag_ops DEFAULT FOR TYPE converge.ewflag USING btree AS
+CREATE OPERATOR CLASS converge.ewflag_ops FOR TYPE converge.ewflag USING btree AS
 	OPERATOR 1 converge.*<,
 	OPERATOR 2 converge.*<=,
 	OPERATOR 3 converge.=,
@@ -9917,16 +11233,15 @@ COMMENT ON OPERATOR FAMILY converge.ewflag_ops USING btree IS
 
 
 CREATE FUNCTION converge.ewflag_value_eq(converge.ewflag, converge.ewflag) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE
-	SUPPORT converge.value_eq_support;
+	AS 'MODULE_PATHNAME', 'reading_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.ewflag_value_eq(converge.ewflag, converge.ewflag) IS
 	'implementation of operator =';
 
 CREATE FUNCTION converge.ewflag_value_ne(converge.ewflag, converge.ewflag) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+	AS 'MODULE_PATHNAME', 'reading_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.ewflag_value_ne(converge.ewflag, converge.ewflag) IS
 	'implementation of operator <>';
-
+--
 
 CREATE OPERATOR pg_catalog.= (
 	FUNCTION = converge.ewflag_value_eq,
@@ -9935,10 +11250,120 @@ CREATE OPERATOR pg_catalog.= (
 	COMMUTATOR = OPERATOR(pg_catalog.=),
 	NEGATOR = OPERATOR(pg_catalog.<>),
 	RESTRICT = eqsel,
-	JOIN = eqjoinsel
+	JOIN = eqjoinsel,
+	HASHES, MERGES
 );
 COMMENT ON OPERATOR pg_catalog.= (converge.ewflag, converge.ewflag) IS
 	'equal';
+
+
+
+CREATE FUNCTION converge.ewflag_value_lt(converge.ewflag, converge.ewflag) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_lt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.ewflag_value_lt(converge.ewflag, converge.ewflag) IS
+	'implementation of operator <';
+
+CREATE OPERATOR converge_internal.< (
+	FUNCTION = converge.ewflag_value_lt,
+	LEFTARG = converge.ewflag,
+	RIGHTARG = converge.ewflag,
+	COMMUTATOR = OPERATOR(converge_internal.>),
+	NEGATOR = OPERATOR(converge_internal.>=),
+	RESTRICT = scalarltsel,
+	JOIN = scalarltjoinsel
+);
+COMMENT ON OPERATOR converge_internal.< (converge.ewflag, converge.ewflag) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.ewflag_value_le(converge.ewflag, converge.ewflag) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_le' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.ewflag_value_le(converge.ewflag, converge.ewflag) IS
+	'implementation of operator <=';
+
+CREATE OPERATOR converge_internal.<= (
+	FUNCTION = converge.ewflag_value_le,
+	LEFTARG = converge.ewflag,
+	RIGHTARG = converge.ewflag,
+	COMMUTATOR = OPERATOR(converge_internal.>=),
+	NEGATOR = OPERATOR(converge_internal.>),
+	RESTRICT = scalarlesel,
+	JOIN = scalarlejoinsel
+);
+COMMENT ON OPERATOR converge_internal.<= (converge.ewflag, converge.ewflag) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.ewflag_value_gt(converge.ewflag, converge.ewflag) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_gt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.ewflag_value_gt(converge.ewflag, converge.ewflag) IS
+	'implementation of operator >';
+
+CREATE OPERATOR converge_internal.> (
+	FUNCTION = converge.ewflag_value_gt,
+	LEFTARG = converge.ewflag,
+	RIGHTARG = converge.ewflag,
+	COMMUTATOR = OPERATOR(converge_internal.<),
+	NEGATOR = OPERATOR(converge_internal.<=),
+	RESTRICT = scalargtsel,
+	JOIN = scalargtjoinsel
+);
+COMMENT ON OPERATOR converge_internal.> (converge.ewflag, converge.ewflag) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.ewflag_value_ge(converge.ewflag, converge.ewflag) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_ge' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.ewflag_value_ge(converge.ewflag, converge.ewflag) IS
+	'implementation of operator >=';
+
+CREATE OPERATOR converge_internal.>= (
+	FUNCTION = converge.ewflag_value_ge,
+	LEFTARG = converge.ewflag,
+	RIGHTARG = converge.ewflag,
+	COMMUTATOR = OPERATOR(converge_internal.<=),
+	NEGATOR = OPERATOR(converge_internal.<),
+	RESTRICT = scalargesel,
+	JOIN = scalargejoinsel
+);
+COMMENT ON OPERATOR converge_internal.>= (converge.ewflag, converge.ewflag) IS
+	'order by plain value';
+
+CREATE FUNCTION converge.ewflag_value_cmp(converge.ewflag, converge.ewflag) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_sort_cmp' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.ewflag_value_cmp(converge.ewflag, converge.ewflag) IS
+	'less-equal-greater';
+
+CREATE OPERATOR CLASS converge.ewflag_value_ops DEFAULT FOR TYPE converge.ewflag USING btree AS
+	OPERATOR 1 converge_internal.<,
+	OPERATOR 2 converge_internal.<=,
+	OPERATOR 3 pg_catalog.=,
+	OPERATOR 4 converge_internal.>=,
+	OPERATOR 5 converge_internal.>,
+	FUNCTION 1 converge.ewflag_value_cmp(converge.ewflag, converge.ewflag);
+COMMENT ON OPERATOR CLASS converge.ewflag_value_ops USING btree IS
+	'order by plain value';
+COMMENT ON OPERATOR FAMILY converge.ewflag_value_ops USING btree IS
+	'order by plain value';
+
+CREATE FUNCTION converge.ewflag_value_hash(converge.ewflag) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_hash' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.ewflag_value_hash(converge.ewflag) IS
+	'hash';
+
+CREATE FUNCTION converge.ewflag_value_hash_extended(converge.ewflag, bigint) RETURNS bigint
+	AS 'MODULE_PATHNAME', 'reading_hash_extended' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.ewflag_value_hash_extended(converge.ewflag, bigint) IS
+	'hash';
+
+CREATE OPERATOR CLASS converge.ewflag_value_ops DEFAULT FOR TYPE converge.ewflag USING hash AS
+	OPERATOR 1 pg_catalog.=,
+	FUNCTION 1 converge.ewflag_value_hash(converge.ewflag),
+	FUNCTION 2 converge.ewflag_value_hash_extended(converge.ewflag, bigint);
+COMMENT ON OPERATOR CLASS converge.ewflag_value_ops USING hash IS
+	'equality by plain value';
+COMMENT ON OPERATOR FAMILY converge.ewflag_value_ops USING hash IS
+	'equality by plain value';
 
 CREATE OPERATOR pg_catalog.<> (
 	FUNCTION = converge.ewflag_value_ne,
@@ -10228,7 +11653,7 @@ CREATE OPERATOR converge.= (
 	NEGATOR = OPERATOR(converge.<>),
 	RESTRICT = eqsel,
 	JOIN = eqjoinsel,
-	HASHES
+	MERGES
 );
 COMMENT ON OPERATOR converge.= (converge.dwflag, converge.dwflag) IS
 	'equal states, which is more than equal values';
@@ -10255,7 +11680,7 @@ CREATE FUNCTION converge.dwflag_hash_extended(converge.dwflag, bigint) RETURNS b
 COMMENT ON FUNCTION converge.dwflag_hash_extended(converge.dwflag, bigint) IS
 	'hash';
 
-CREATE OPERATOR CLASS converge.dwflag_ops DEFAULT FOR TYPE converge.dwflag USING hash AS
+CREATE OPERATOR CLASS converge.dwflag_ops FOR TYPE converge.dwflag USING hash AS
 	OPERATOR 1 converge.=,
 	FUNCTION 1 converge.dwflag_hash(converge.dwflag),
 	FUNCTION 2 converge.dwflag_hash_extended(converge.dwflag, bigint);
@@ -10338,7 +11763,7 @@ CREATE OPERATOR converge.*>= (
 COMMENT ON OPERATOR converge.*>= (converge.dwflag, converge.dwflag) IS
 	'sorts after or equal';
 
-CREATE OPERATOR CLASS converge.dwflag_ops DEFAULT FOR TYPE converge.dwflag USING btree AS
+CREATE OPERATOR CLASS converge.dwflag_ops FOR TYPE converge.dwflag USING btree AS
 	OPERATOR 1 converge.*<,
 	OPERATOR 2 converge.*<=,
 	OPERATOR 3 converge.=,
@@ -10352,16 +11777,15 @@ COMMENT ON OPERATOR FAMILY converge.dwflag_ops USING btree IS
 
 
 CREATE FUNCTION converge.dwflag_value_eq(converge.dwflag, converge.dwflag) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE
-	SUPPORT converge.value_eq_support;
+	AS 'MODULE_PATHNAME', 'reading_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.dwflag_value_eq(converge.dwflag, converge.dwflag) IS
 	'implementation of operator =';
 
 CREATE FUNCTION converge.dwflag_value_ne(converge.dwflag, converge.dwflag) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+	AS 'MODULE_PATHNAME', 'reading_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.dwflag_value_ne(converge.dwflag, converge.dwflag) IS
 	'implementation of operator <>';
-
+--
 
 CREATE OPERATOR pg_catalog.= (
 	FUNCTION = converge.dwflag_value_eq,
@@ -10370,10 +11794,120 @@ CREATE OPERATOR pg_catalog.= (
 	COMMUTATOR = OPERATOR(pg_catalog.=),
 	NEGATOR = OPERATOR(pg_catalog.<>),
 	RESTRICT = eqsel,
-	JOIN = eqjoinsel
+	JOIN = eqjoinsel,
+	HASHES, MERGES
 );
 COMMENT ON OPERATOR pg_catalog.= (converge.dwflag, converge.dwflag) IS
 	'equal';
+
+
+
+CREATE FUNCTION converge.dwflag_value_lt(converge.dwflag, converge.dwflag) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_lt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.dwflag_value_lt(converge.dwflag, converge.dwflag) IS
+	'implementation of operator <';
+
+CREATE OPERATOR converge_internal.< (
+	FUNCTION = converge.dwflag_value_lt,
+	LEFTARG = converge.dwflag,
+	RIGHTARG = converge.dwflag,
+	COMMUTATOR = OPERATOR(converge_internal.>),
+	NEGATOR = OPERATOR(converge_internal.>=),
+	RESTRICT = scalarltsel,
+	JOIN = scalarltjoinsel
+);
+COMMENT ON OPERATOR converge_internal.< (converge.dwflag, converge.dwflag) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.dwflag_value_le(converge.dwflag, converge.dwflag) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_le' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.dwflag_value_le(converge.dwflag, converge.dwflag) IS
+	'implementation of operator <=';
+
+CREATE OPERATOR converge_internal.<= (
+	FUNCTION = converge.dwflag_value_le,
+	LEFTARG = converge.dwflag,
+	RIGHTARG = converge.dwflag,
+	COMMUTATOR = OPERATOR(converge_internal.>=),
+	NEGATOR = OPERATOR(converge_internal.>),
+	RESTRICT = scalarlesel,
+	JOIN = scalarlejoinsel
+);
+COMMENT ON OPERATOR converge_internal.<= (converge.dwflag, converge.dwflag) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.dwflag_value_gt(converge.dwflag, converge.dwflag) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_gt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.dwflag_value_gt(converge.dwflag, converge.dwflag) IS
+	'implementation of operator >';
+
+CREATE OPERATOR converge_internal.> (
+	FUNCTION = converge.dwflag_value_gt,
+	LEFTARG = converge.dwflag,
+	RIGHTARG = converge.dwflag,
+	COMMUTATOR = OPERATOR(converge_internal.<),
+	NEGATOR = OPERATOR(converge_internal.<=),
+	RESTRICT = scalargtsel,
+	JOIN = scalargtjoinsel
+);
+COMMENT ON OPERATOR converge_internal.> (converge.dwflag, converge.dwflag) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.dwflag_value_ge(converge.dwflag, converge.dwflag) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_ge' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.dwflag_value_ge(converge.dwflag, converge.dwflag) IS
+	'implementation of operator >=';
+
+CREATE OPERATOR converge_internal.>= (
+	FUNCTION = converge.dwflag_value_ge,
+	LEFTARG = converge.dwflag,
+	RIGHTARG = converge.dwflag,
+	COMMUTATOR = OPERATOR(converge_internal.<=),
+	NEGATOR = OPERATOR(converge_internal.<),
+	RESTRICT = scalargesel,
+	JOIN = scalargejoinsel
+);
+COMMENT ON OPERATOR converge_internal.>= (converge.dwflag, converge.dwflag) IS
+	'order by plain value';
+
+CREATE FUNCTION converge.dwflag_value_cmp(converge.dwflag, converge.dwflag) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_sort_cmp' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.dwflag_value_cmp(converge.dwflag, converge.dwflag) IS
+	'less-equal-greater';
+
+CREATE OPERATOR CLASS converge.dwflag_value_ops DEFAULT FOR TYPE converge.dwflag USING btree AS
+	OPERATOR 1 converge_internal.<,
+	OPERATOR 2 converge_internal.<=,
+	OPERATOR 3 pg_catalog.=,
+	OPERATOR 4 converge_internal.>=,
+	OPERATOR 5 converge_internal.>,
+	FUNCTION 1 converge.dwflag_value_cmp(converge.dwflag, converge.dwflag);
+COMMENT ON OPERATOR CLASS converge.dwflag_value_ops USING btree IS
+	'order by plain value';
+COMMENT ON OPERATOR FAMILY converge.dwflag_value_ops USING btree IS
+	'order by plain value';
+
+CREATE FUNCTION converge.dwflag_value_hash(converge.dwflag) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_hash' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.dwflag_value_hash(converge.dwflag) IS
+	'hash';
+
+CREATE FUNCTION converge.dwflag_value_hash_extended(converge.dwflag, bigint) RETURNS bigint
+	AS 'MODULE_PATHNAME', 'reading_hash_extended' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.dwflag_value_hash_extended(converge.dwflag, bigint) IS
+	'hash';
+
+CREATE OPERATOR CLASS converge.dwflag_value_ops DEFAULT FOR TYPE converge.dwflag USING hash AS
+	OPERATOR 1 pg_catalog.=,
+	FUNCTION 1 converge.dwflag_value_hash(converge.dwflag),
+	FUNCTION 2 converge.dwflag_value_hash_extended(converge.dwflag, bigint);
+COMMENT ON OPERATOR CLASS converge.dwflag_value_ops USING hash IS
+	'equality by plain value';
+COMMENT ON OPERATOR FAMILY converge.dwflag_value_ops USING hash IS
+	'equality by plain value';
 
 CREATE OPERATOR pg_catalog.<> (
 	FUNCTION = converge.dwflag_value_ne,
@@ -10663,7 +12197,7 @@ CREATE OPERATOR converge.= (
 	NEGATOR = OPERATOR(converge.<>),
 	RESTRICT = eqsel,
 	JOIN = eqjoinsel,
-	HASHES
+	MERGES
 );
 COMMENT ON OPERATOR converge.= (converge.gset, converge.gset) IS
 	'equal states, which is more than equal values';
@@ -10690,7 +12224,7 @@ CREATE FUNCTION converge.gset_hash_extended(converge.gset, bigint) RETURNS bigin
 COMMENT ON FUNCTION converge.gset_hash_extended(converge.gset, bigint) IS
 	'hash';
 
-CREATE OPERATOR CLASS converge.gset_ops DEFAULT FOR TYPE converge.gset USING hash AS
+CREATE OPERATOR CLASS converge.gset_ops FOR TYPE converge.gset USING hash AS
 	OPERATOR 1 converge.=,
 	FUNCTION 1 converge.gset_hash(converge.gset),
 	FUNCTION 2 converge.gset_hash_extended(converge.gset, bigint);
@@ -10773,7 +12307,7 @@ CREATE OPERATOR converge.*>= (
 COMMENT ON OPERATOR converge.*>= (converge.gset, converge.gset) IS
 	'sorts after or equal';
 
-CREATE OPERATOR CLASS converge.gset_ops DEFAULT FOR TYPE converge.gset USING btree AS
+CREATE OPERATOR CLASS converge.gset_ops FOR TYPE converge.gset USING btree AS
 	OPERATOR 1 converge.*<,
 	OPERATOR 2 converge.*<=,
 	OPERATOR 3 converge.=,
@@ -10787,16 +12321,15 @@ COMMENT ON OPERATOR FAMILY converge.gset_ops USING btree IS
 
 
 CREATE FUNCTION converge.gset_value_eq(converge.gset, converge.gset) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE
-	SUPPORT converge.value_eq_support;
+	AS 'MODULE_PATHNAME', 'reading_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.gset_value_eq(converge.gset, converge.gset) IS
 	'implementation of operator =';
 
 CREATE FUNCTION converge.gset_value_ne(converge.gset, converge.gset) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+	AS 'MODULE_PATHNAME', 'reading_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.gset_value_ne(converge.gset, converge.gset) IS
 	'implementation of operator <>';
-
+--
 
 CREATE OPERATOR pg_catalog.= (
 	FUNCTION = converge.gset_value_eq,
@@ -10805,10 +12338,120 @@ CREATE OPERATOR pg_catalog.= (
 	COMMUTATOR = OPERATOR(pg_catalog.=),
 	NEGATOR = OPERATOR(pg_catalog.<>),
 	RESTRICT = eqsel,
-	JOIN = eqjoinsel
+	JOIN = eqjoinsel,
+	HASHES, MERGES
 );
 COMMENT ON OPERATOR pg_catalog.= (converge.gset, converge.gset) IS
 	'equal';
+
+
+
+CREATE FUNCTION converge.gset_value_lt(converge.gset, converge.gset) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_lt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.gset_value_lt(converge.gset, converge.gset) IS
+	'implementation of operator <';
+
+CREATE OPERATOR converge_internal.< (
+	FUNCTION = converge.gset_value_lt,
+	LEFTARG = converge.gset,
+	RIGHTARG = converge.gset,
+	COMMUTATOR = OPERATOR(converge_internal.>),
+	NEGATOR = OPERATOR(converge_internal.>=),
+	RESTRICT = scalarltsel,
+	JOIN = scalarltjoinsel
+);
+COMMENT ON OPERATOR converge_internal.< (converge.gset, converge.gset) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.gset_value_le(converge.gset, converge.gset) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_le' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.gset_value_le(converge.gset, converge.gset) IS
+	'implementation of operator <=';
+
+CREATE OPERATOR converge_internal.<= (
+	FUNCTION = converge.gset_value_le,
+	LEFTARG = converge.gset,
+	RIGHTARG = converge.gset,
+	COMMUTATOR = OPERATOR(converge_internal.>=),
+	NEGATOR = OPERATOR(converge_internal.>),
+	RESTRICT = scalarlesel,
+	JOIN = scalarlejoinsel
+);
+COMMENT ON OPERATOR converge_internal.<= (converge.gset, converge.gset) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.gset_value_gt(converge.gset, converge.gset) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_gt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.gset_value_gt(converge.gset, converge.gset) IS
+	'implementation of operator >';
+
+CREATE OPERATOR converge_internal.> (
+	FUNCTION = converge.gset_value_gt,
+	LEFTARG = converge.gset,
+	RIGHTARG = converge.gset,
+	COMMUTATOR = OPERATOR(converge_internal.<),
+	NEGATOR = OPERATOR(converge_internal.<=),
+	RESTRICT = scalargtsel,
+	JOIN = scalargtjoinsel
+);
+COMMENT ON OPERATOR converge_internal.> (converge.gset, converge.gset) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.gset_value_ge(converge.gset, converge.gset) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_ge' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.gset_value_ge(converge.gset, converge.gset) IS
+	'implementation of operator >=';
+
+CREATE OPERATOR converge_internal.>= (
+	FUNCTION = converge.gset_value_ge,
+	LEFTARG = converge.gset,
+	RIGHTARG = converge.gset,
+	COMMUTATOR = OPERATOR(converge_internal.<=),
+	NEGATOR = OPERATOR(converge_internal.<),
+	RESTRICT = scalargesel,
+	JOIN = scalargejoinsel
+);
+COMMENT ON OPERATOR converge_internal.>= (converge.gset, converge.gset) IS
+	'order by plain value';
+
+CREATE FUNCTION converge.gset_value_cmp(converge.gset, converge.gset) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_sort_cmp' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.gset_value_cmp(converge.gset, converge.gset) IS
+	'less-equal-greater';
+
+CREATE OPERATOR CLASS converge.gset_value_ops DEFAULT FOR TYPE converge.gset USING btree AS
+	OPERATOR 1 converge_internal.<,
+	OPERATOR 2 converge_internal.<=,
+	OPERATOR 3 pg_catalog.=,
+	OPERATOR 4 converge_internal.>=,
+	OPERATOR 5 converge_internal.>,
+	FUNCTION 1 converge.gset_value_cmp(converge.gset, converge.gset);
+COMMENT ON OPERATOR CLASS converge.gset_value_ops USING btree IS
+	'order by plain value';
+COMMENT ON OPERATOR FAMILY converge.gset_value_ops USING btree IS
+	'order by plain value';
+
+CREATE FUNCTION converge.gset_value_hash(converge.gset) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_hash' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.gset_value_hash(converge.gset) IS
+	'hash';
+
+CREATE FUNCTION converge.gset_value_hash_extended(converge.gset, bigint) RETURNS bigint
+	AS 'MODULE_PATHNAME', 'reading_hash_extended' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.gset_value_hash_extended(converge.gset, bigint) IS
+	'hash';
+
+CREATE OPERATOR CLASS converge.gset_value_ops DEFAULT FOR TYPE converge.gset USING hash AS
+	OPERATOR 1 pg_catalog.=,
+	FUNCTION 1 converge.gset_value_hash(converge.gset),
+	FUNCTION 2 converge.gset_value_hash_extended(converge.gset, bigint);
+COMMENT ON OPERATOR CLASS converge.gset_value_ops USING hash IS
+	'equality by plain value';
+COMMENT ON OPERATOR FAMILY converge.gset_value_ops USING hash IS
+	'equality by plain value';
 
 CREATE OPERATOR pg_catalog.<> (
 	FUNCTION = converge.gset_value_ne,
@@ -11381,7 +13024,7 @@ CREATE OPERATOR converge.= (
 	NEGATOR = OPERATOR(converge.<>),
 	RESTRICT = eqsel,
 	JOIN = eqjoinsel,
-	HASHES
+	MERGES
 );
 COMMENT ON OPERATOR converge.= (converge.twopset, converge.twopset) IS
 	'equal states, which is more than equal values';
@@ -11408,7 +13051,7 @@ CREATE FUNCTION converge.twopset_hash_extended(converge.twopset, bigint) RETURNS
 COMMENT ON FUNCTION converge.twopset_hash_extended(converge.twopset, bigint) IS
 	'hash';
 
-CREATE OPERATOR CLASS converge.twopset_ops DEFAULT FOR TYPE converge.twopset USING hash AS
+CREATE OPERATOR CLASS converge.twopset_ops FOR TYPE converge.twopset USING hash AS
 	OPERATOR 1 converge.=,
 	FUNCTION 1 converge.twopset_hash(converge.twopset),
 	FUNCTION 2 converge.twopset_hash_extended(converge.twopset, bigint);
@@ -11491,7 +13134,7 @@ CREATE OPERATOR converge.*>= (
 COMMENT ON OPERATOR converge.*>= (converge.twopset, converge.twopset) IS
 	'sorts after or equal';
 
-CREATE OPERATOR CLASS converge.twopset_ops DEFAULT FOR TYPE converge.twopset USING btree AS
+CREATE OPERATOR CLASS converge.twopset_ops FOR TYPE converge.twopset USING btree AS
 	OPERATOR 1 converge.*<,
 	OPERATOR 2 converge.*<=,
 	OPERATOR 3 converge.=,
@@ -11505,16 +13148,15 @@ COMMENT ON OPERATOR FAMILY converge.twopset_ops USING btree IS
 
 
 CREATE FUNCTION converge.twopset_value_eq(converge.twopset, converge.twopset) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE
-	SUPPORT converge.value_eq_support;
+	AS 'MODULE_PATHNAME', 'reading_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.twopset_value_eq(converge.twopset, converge.twopset) IS
 	'implementation of operator =';
 
 CREATE FUNCTION converge.twopset_value_ne(converge.twopset, converge.twopset) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+	AS 'MODULE_PATHNAME', 'reading_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.twopset_value_ne(converge.twopset, converge.twopset) IS
 	'implementation of operator <>';
-
+--
 
 CREATE OPERATOR pg_catalog.= (
 	FUNCTION = converge.twopset_value_eq,
@@ -11523,10 +13165,120 @@ CREATE OPERATOR pg_catalog.= (
 	COMMUTATOR = OPERATOR(pg_catalog.=),
 	NEGATOR = OPERATOR(pg_catalog.<>),
 	RESTRICT = eqsel,
-	JOIN = eqjoinsel
+	JOIN = eqjoinsel,
+	HASHES, MERGES
 );
 COMMENT ON OPERATOR pg_catalog.= (converge.twopset, converge.twopset) IS
 	'equal';
+
+
+
+CREATE FUNCTION converge.twopset_value_lt(converge.twopset, converge.twopset) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_lt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.twopset_value_lt(converge.twopset, converge.twopset) IS
+	'implementation of operator <';
+
+CREATE OPERATOR converge_internal.< (
+	FUNCTION = converge.twopset_value_lt,
+	LEFTARG = converge.twopset,
+	RIGHTARG = converge.twopset,
+	COMMUTATOR = OPERATOR(converge_internal.>),
+	NEGATOR = OPERATOR(converge_internal.>=),
+	RESTRICT = scalarltsel,
+	JOIN = scalarltjoinsel
+);
+COMMENT ON OPERATOR converge_internal.< (converge.twopset, converge.twopset) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.twopset_value_le(converge.twopset, converge.twopset) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_le' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.twopset_value_le(converge.twopset, converge.twopset) IS
+	'implementation of operator <=';
+
+CREATE OPERATOR converge_internal.<= (
+	FUNCTION = converge.twopset_value_le,
+	LEFTARG = converge.twopset,
+	RIGHTARG = converge.twopset,
+	COMMUTATOR = OPERATOR(converge_internal.>=),
+	NEGATOR = OPERATOR(converge_internal.>),
+	RESTRICT = scalarlesel,
+	JOIN = scalarlejoinsel
+);
+COMMENT ON OPERATOR converge_internal.<= (converge.twopset, converge.twopset) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.twopset_value_gt(converge.twopset, converge.twopset) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_gt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.twopset_value_gt(converge.twopset, converge.twopset) IS
+	'implementation of operator >';
+
+CREATE OPERATOR converge_internal.> (
+	FUNCTION = converge.twopset_value_gt,
+	LEFTARG = converge.twopset,
+	RIGHTARG = converge.twopset,
+	COMMUTATOR = OPERATOR(converge_internal.<),
+	NEGATOR = OPERATOR(converge_internal.<=),
+	RESTRICT = scalargtsel,
+	JOIN = scalargtjoinsel
+);
+COMMENT ON OPERATOR converge_internal.> (converge.twopset, converge.twopset) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.twopset_value_ge(converge.twopset, converge.twopset) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_ge' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.twopset_value_ge(converge.twopset, converge.twopset) IS
+	'implementation of operator >=';
+
+CREATE OPERATOR converge_internal.>= (
+	FUNCTION = converge.twopset_value_ge,
+	LEFTARG = converge.twopset,
+	RIGHTARG = converge.twopset,
+	COMMUTATOR = OPERATOR(converge_internal.<=),
+	NEGATOR = OPERATOR(converge_internal.<),
+	RESTRICT = scalargesel,
+	JOIN = scalargejoinsel
+);
+COMMENT ON OPERATOR converge_internal.>= (converge.twopset, converge.twopset) IS
+	'order by plain value';
+
+CREATE FUNCTION converge.twopset_value_cmp(converge.twopset, converge.twopset) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_sort_cmp' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.twopset_value_cmp(converge.twopset, converge.twopset) IS
+	'less-equal-greater';
+
+CREATE OPERATOR CLASS converge.twopset_value_ops DEFAULT FOR TYPE converge.twopset USING btree AS
+	OPERATOR 1 converge_internal.<,
+	OPERATOR 2 converge_internal.<=,
+	OPERATOR 3 pg_catalog.=,
+	OPERATOR 4 converge_internal.>=,
+	OPERATOR 5 converge_internal.>,
+	FUNCTION 1 converge.twopset_value_cmp(converge.twopset, converge.twopset);
+COMMENT ON OPERATOR CLASS converge.twopset_value_ops USING btree IS
+	'order by plain value';
+COMMENT ON OPERATOR FAMILY converge.twopset_value_ops USING btree IS
+	'order by plain value';
+
+CREATE FUNCTION converge.twopset_value_hash(converge.twopset) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_hash' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.twopset_value_hash(converge.twopset) IS
+	'hash';
+
+CREATE FUNCTION converge.twopset_value_hash_extended(converge.twopset, bigint) RETURNS bigint
+	AS 'MODULE_PATHNAME', 'reading_hash_extended' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.twopset_value_hash_extended(converge.twopset, bigint) IS
+	'hash';
+
+CREATE OPERATOR CLASS converge.twopset_value_ops DEFAULT FOR TYPE converge.twopset USING hash AS
+	OPERATOR 1 pg_catalog.=,
+	FUNCTION 1 converge.twopset_value_hash(converge.twopset),
+	FUNCTION 2 converge.twopset_value_hash_extended(converge.twopset, bigint);
+COMMENT ON OPERATOR CLASS converge.twopset_value_ops USING hash IS
+	'equality by plain value';
+COMMENT ON OPERATOR FAMILY converge.twopset_value_ops USING hash IS
+	'equality by plain value';
 
 CREATE OPERATOR pg_catalog.<> (
 	FUNCTION = converge.twopset_value_ne,
@@ -12140,7 +13892,7 @@ CREATE OPERATOR converge.= (
 	NEGATOR = OPERATOR(converge.<>),
 	RESTRICT = eqsel,
 	JOIN = eqjoinsel,
-	HASHES
+	MERGES
 );
 COMMENT ON OPERATOR converge.= (converge.orset, converge.orset) IS
 	'equal states, which is more than equal values';
@@ -12167,7 +13919,7 @@ CREATE FUNCTION converge.orset_hash_extended(converge.orset, bigint) RETURNS big
 COMMENT ON FUNCTION converge.orset_hash_extended(converge.orset, bigint) IS
 	'hash';
 
-CREATE OPERATOR CLASS converge.orset_ops DEFAULT FOR TYPE converge.orset USING hash AS
+CREATE OPERATOR CLASS converge.orset_ops FOR TYPE converge.orset USING hash AS
 	OPERATOR 1 converge.=,
 	FUNCTION 1 converge.orset_hash(converge.orset),
 	FUNCTION 2 converge.orset_hash_extended(converge.orset, bigint);
@@ -12250,7 +14002,7 @@ CREATE OPERATOR converge.*>= (
 COMMENT ON OPERATOR converge.*>= (converge.orset, converge.orset) IS
 	'sorts after or equal';
 
-CREATE OPERATOR CLASS converge.orset_ops DEFAULT FOR TYPE converge.orset USING btree AS
+CREATE OPERATOR CLASS converge.orset_ops FOR TYPE converge.orset USING btree AS
 	OPERATOR 1 converge.*<,
 	OPERATOR 2 converge.*<=,
 	OPERATOR 3 converge.=,
@@ -12264,16 +14016,15 @@ COMMENT ON OPERATOR FAMILY converge.orset_ops USING btree IS
 
 
 CREATE FUNCTION converge.orset_value_eq(converge.orset, converge.orset) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE
-	SUPPORT converge.value_eq_support;
+	AS 'MODULE_PATHNAME', 'reading_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.orset_value_eq(converge.orset, converge.orset) IS
 	'implementation of operator =';
 
 CREATE FUNCTION converge.orset_value_ne(converge.orset, converge.orset) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+	AS 'MODULE_PATHNAME', 'reading_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.orset_value_ne(converge.orset, converge.orset) IS
 	'implementation of operator <>';
-
+--
 
 CREATE OPERATOR pg_catalog.= (
 	FUNCTION = converge.orset_value_eq,
@@ -12282,10 +14033,120 @@ CREATE OPERATOR pg_catalog.= (
 	COMMUTATOR = OPERATOR(pg_catalog.=),
 	NEGATOR = OPERATOR(pg_catalog.<>),
 	RESTRICT = eqsel,
-	JOIN = eqjoinsel
+	JOIN = eqjoinsel,
+	HASHES, MERGES
 );
 COMMENT ON OPERATOR pg_catalog.= (converge.orset, converge.orset) IS
 	'equal';
+
+
+
+CREATE FUNCTION converge.orset_value_lt(converge.orset, converge.orset) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_lt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.orset_value_lt(converge.orset, converge.orset) IS
+	'implementation of operator <';
+
+CREATE OPERATOR converge_internal.< (
+	FUNCTION = converge.orset_value_lt,
+	LEFTARG = converge.orset,
+	RIGHTARG = converge.orset,
+	COMMUTATOR = OPERATOR(converge_internal.>),
+	NEGATOR = OPERATOR(converge_internal.>=),
+	RESTRICT = scalarltsel,
+	JOIN = scalarltjoinsel
+);
+COMMENT ON OPERATOR converge_internal.< (converge.orset, converge.orset) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.orset_value_le(converge.orset, converge.orset) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_le' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.orset_value_le(converge.orset, converge.orset) IS
+	'implementation of operator <=';
+
+CREATE OPERATOR converge_internal.<= (
+	FUNCTION = converge.orset_value_le,
+	LEFTARG = converge.orset,
+	RIGHTARG = converge.orset,
+	COMMUTATOR = OPERATOR(converge_internal.>=),
+	NEGATOR = OPERATOR(converge_internal.>),
+	RESTRICT = scalarlesel,
+	JOIN = scalarlejoinsel
+);
+COMMENT ON OPERATOR converge_internal.<= (converge.orset, converge.orset) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.orset_value_gt(converge.orset, converge.orset) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_gt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.orset_value_gt(converge.orset, converge.orset) IS
+	'implementation of operator >';
+
+CREATE OPERATOR converge_internal.> (
+	FUNCTION = converge.orset_value_gt,
+	LEFTARG = converge.orset,
+	RIGHTARG = converge.orset,
+	COMMUTATOR = OPERATOR(converge_internal.<),
+	NEGATOR = OPERATOR(converge_internal.<=),
+	RESTRICT = scalargtsel,
+	JOIN = scalargtjoinsel
+);
+COMMENT ON OPERATOR converge_internal.> (converge.orset, converge.orset) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.orset_value_ge(converge.orset, converge.orset) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_ge' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.orset_value_ge(converge.orset, converge.orset) IS
+	'implementation of operator >=';
+
+CREATE OPERATOR converge_internal.>= (
+	FUNCTION = converge.orset_value_ge,
+	LEFTARG = converge.orset,
+	RIGHTARG = converge.orset,
+	COMMUTATOR = OPERATOR(converge_internal.<=),
+	NEGATOR = OPERATOR(converge_internal.<),
+	RESTRICT = scalargesel,
+	JOIN = scalargejoinsel
+);
+COMMENT ON OPERATOR converge_internal.>= (converge.orset, converge.orset) IS
+	'order by plain value';
+
+CREATE FUNCTION converge.orset_value_cmp(converge.orset, converge.orset) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_sort_cmp' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.orset_value_cmp(converge.orset, converge.orset) IS
+	'less-equal-greater';
+
+CREATE OPERATOR CLASS converge.orset_value_ops DEFAULT FOR TYPE converge.orset USING btree AS
+	OPERATOR 1 converge_internal.<,
+	OPERATOR 2 converge_internal.<=,
+	OPERATOR 3 pg_catalog.=,
+	OPERATOR 4 converge_internal.>=,
+	OPERATOR 5 converge_internal.>,
+	FUNCTION 1 converge.orset_value_cmp(converge.orset, converge.orset);
+COMMENT ON OPERATOR CLASS converge.orset_value_ops USING btree IS
+	'order by plain value';
+COMMENT ON OPERATOR FAMILY converge.orset_value_ops USING btree IS
+	'order by plain value';
+
+CREATE FUNCTION converge.orset_value_hash(converge.orset) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_hash' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.orset_value_hash(converge.orset) IS
+	'hash';
+
+CREATE FUNCTION converge.orset_value_hash_extended(converge.orset, bigint) RETURNS bigint
+	AS 'MODULE_PATHNAME', 'reading_hash_extended' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.orset_value_hash_extended(converge.orset, bigint) IS
+	'hash';
+
+CREATE OPERATOR CLASS converge.orset_value_ops DEFAULT FOR TYPE converge.orset USING hash AS
+	OPERATOR 1 pg_catalog.=,
+	FUNCTION 1 converge.orset_value_hash(converge.orset),
+	FUNCTION 2 converge.orset_value_hash_extended(converge.orset, bigint);
+COMMENT ON OPERATOR CLASS converge.orset_value_ops USING hash IS
+	'equality by plain value';
+COMMENT ON OPERATOR FAMILY converge.orset_value_ops USING hash IS
+	'equality by plain value';
 
 CREATE OPERATOR pg_catalog.<> (
 	FUNCTION = converge.orset_value_ne,
@@ -12917,7 +14778,7 @@ CREATE OPERATOR converge.= (
 	NEGATOR = OPERATOR(converge.<>),
 	RESTRICT = eqsel,
 	JOIN = eqjoinsel,
-	HASHES
+	MERGES
 );
 COMMENT ON OPERATOR converge.= (converge.rwset, converge.rwset) IS
 	'equal states, which is more than equal values';
@@ -12944,7 +14805,7 @@ CREATE FUNCTION converge.rwset_hash_extended(converge.rwset, bigint) RETURNS big
 COMMENT ON FUNCTION converge.rwset_hash_extended(converge.rwset, bigint) IS
 	'hash';
 
-CREATE OPERATOR CLASS converge.rwset_ops DEFAULT FOR TYPE converge.rwset USING hash AS
+CREATE OPERATOR CLASS converge.rwset_ops FOR TYPE converge.rwset USING hash AS
 	OPERATOR 1 converge.=,
 	FUNCTION 1 converge.rwset_hash(converge.rwset),
 	FUNCTION 2 converge.rwset_hash_extended(converge.rwset, bigint);
@@ -13027,7 +14888,7 @@ CREATE OPERATOR converge.*>= (
 COMMENT ON OPERATOR converge.*>= (converge.rwset, converge.rwset) IS
 	'sorts after or equal';
 
-CREATE OPERATOR CLASS converge.rwset_ops DEFAULT FOR TYPE converge.rwset USING btree AS
+CREATE OPERATOR CLASS converge.rwset_ops FOR TYPE converge.rwset USING btree AS
 	OPERATOR 1 converge.*<,
 	OPERATOR 2 converge.*<=,
 	OPERATOR 3 converge.=,
@@ -13041,16 +14902,15 @@ COMMENT ON OPERATOR FAMILY converge.rwset_ops USING btree IS
 
 
 CREATE FUNCTION converge.rwset_value_eq(converge.rwset, converge.rwset) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE
-	SUPPORT converge.value_eq_support;
+	AS 'MODULE_PATHNAME', 'reading_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.rwset_value_eq(converge.rwset, converge.rwset) IS
 	'implementation of operator =';
 
 CREATE FUNCTION converge.rwset_value_ne(converge.rwset, converge.rwset) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+	AS 'MODULE_PATHNAME', 'reading_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.rwset_value_ne(converge.rwset, converge.rwset) IS
 	'implementation of operator <>';
-
+--
 
 CREATE OPERATOR pg_catalog.= (
 	FUNCTION = converge.rwset_value_eq,
@@ -13059,10 +14919,120 @@ CREATE OPERATOR pg_catalog.= (
 	COMMUTATOR = OPERATOR(pg_catalog.=),
 	NEGATOR = OPERATOR(pg_catalog.<>),
 	RESTRICT = eqsel,
-	JOIN = eqjoinsel
+	JOIN = eqjoinsel,
+	HASHES, MERGES
 );
 COMMENT ON OPERATOR pg_catalog.= (converge.rwset, converge.rwset) IS
 	'equal';
+
+
+
+CREATE FUNCTION converge.rwset_value_lt(converge.rwset, converge.rwset) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_lt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.rwset_value_lt(converge.rwset, converge.rwset) IS
+	'implementation of operator <';
+
+CREATE OPERATOR converge_internal.< (
+	FUNCTION = converge.rwset_value_lt,
+	LEFTARG = converge.rwset,
+	RIGHTARG = converge.rwset,
+	COMMUTATOR = OPERATOR(converge_internal.>),
+	NEGATOR = OPERATOR(converge_internal.>=),
+	RESTRICT = scalarltsel,
+	JOIN = scalarltjoinsel
+);
+COMMENT ON OPERATOR converge_internal.< (converge.rwset, converge.rwset) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.rwset_value_le(converge.rwset, converge.rwset) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_le' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.rwset_value_le(converge.rwset, converge.rwset) IS
+	'implementation of operator <=';
+
+CREATE OPERATOR converge_internal.<= (
+	FUNCTION = converge.rwset_value_le,
+	LEFTARG = converge.rwset,
+	RIGHTARG = converge.rwset,
+	COMMUTATOR = OPERATOR(converge_internal.>=),
+	NEGATOR = OPERATOR(converge_internal.>),
+	RESTRICT = scalarlesel,
+	JOIN = scalarlejoinsel
+);
+COMMENT ON OPERATOR converge_internal.<= (converge.rwset, converge.rwset) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.rwset_value_gt(converge.rwset, converge.rwset) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_gt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.rwset_value_gt(converge.rwset, converge.rwset) IS
+	'implementation of operator >';
+
+CREATE OPERATOR converge_internal.> (
+	FUNCTION = converge.rwset_value_gt,
+	LEFTARG = converge.rwset,
+	RIGHTARG = converge.rwset,
+	COMMUTATOR = OPERATOR(converge_internal.<),
+	NEGATOR = OPERATOR(converge_internal.<=),
+	RESTRICT = scalargtsel,
+	JOIN = scalargtjoinsel
+);
+COMMENT ON OPERATOR converge_internal.> (converge.rwset, converge.rwset) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.rwset_value_ge(converge.rwset, converge.rwset) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_ge' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.rwset_value_ge(converge.rwset, converge.rwset) IS
+	'implementation of operator >=';
+
+CREATE OPERATOR converge_internal.>= (
+	FUNCTION = converge.rwset_value_ge,
+	LEFTARG = converge.rwset,
+	RIGHTARG = converge.rwset,
+	COMMUTATOR = OPERATOR(converge_internal.<=),
+	NEGATOR = OPERATOR(converge_internal.<),
+	RESTRICT = scalargesel,
+	JOIN = scalargejoinsel
+);
+COMMENT ON OPERATOR converge_internal.>= (converge.rwset, converge.rwset) IS
+	'order by plain value';
+
+CREATE FUNCTION converge.rwset_value_cmp(converge.rwset, converge.rwset) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_sort_cmp' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.rwset_value_cmp(converge.rwset, converge.rwset) IS
+	'less-equal-greater';
+
+CREATE OPERATOR CLASS converge.rwset_value_ops DEFAULT FOR TYPE converge.rwset USING btree AS
+	OPERATOR 1 converge_internal.<,
+	OPERATOR 2 converge_internal.<=,
+	OPERATOR 3 pg_catalog.=,
+	OPERATOR 4 converge_internal.>=,
+	OPERATOR 5 converge_internal.>,
+	FUNCTION 1 converge.rwset_value_cmp(converge.rwset, converge.rwset);
+COMMENT ON OPERATOR CLASS converge.rwset_value_ops USING btree IS
+	'order by plain value';
+COMMENT ON OPERATOR FAMILY converge.rwset_value_ops USING btree IS
+	'order by plain value';
+
+CREATE FUNCTION converge.rwset_value_hash(converge.rwset) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_hash' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.rwset_value_hash(converge.rwset) IS
+	'hash';
+
+CREATE FUNCTION converge.rwset_value_hash_extended(converge.rwset, bigint) RETURNS bigint
+	AS 'MODULE_PATHNAME', 'reading_hash_extended' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.rwset_value_hash_extended(converge.rwset, bigint) IS
+	'hash';
+
+CREATE OPERATOR CLASS converge.rwset_value_ops DEFAULT FOR TYPE converge.rwset USING hash AS
+	OPERATOR 1 pg_catalog.=,
+	FUNCTION 1 converge.rwset_value_hash(converge.rwset),
+	FUNCTION 2 converge.rwset_value_hash_extended(converge.rwset, bigint);
+COMMENT ON OPERATOR CLASS converge.rwset_value_ops USING hash IS
+	'equality by plain value';
+COMMENT ON OPERATOR FAMILY converge.rwset_value_ops USING hash IS
+	'equality by plain value';
 
 CREATE OPERATOR pg_catalog.<> (
 	FUNCTION = converge.rwset_value_ne,
@@ -13695,7 +15665,7 @@ CREATE OPERATOR converge.= (
 	NEGATOR = OPERATOR(converge.<>),
 	RESTRICT = eqsel,
 	JOIN = eqjoinsel,
-	HASHES
+	MERGES
 );
 COMMENT ON OPERATOR converge.= (converge.ormap, converge.ormap) IS
 	'equal states, which is more than equal values';
@@ -13722,7 +15692,7 @@ CREATE FUNCTION converge.ormap_hash_extended(converge.ormap, bigint) RETURNS big
 COMMENT ON FUNCTION converge.ormap_hash_extended(converge.ormap, bigint) IS
 	'hash';
 
-CREATE OPERATOR CLASS converge.ormap_ops DEFAULT FOR TYPE converge.ormap USING hash AS
+CREATE OPERATOR CLASS converge.ormap_ops FOR TYPE converge.ormap USING hash AS
 	OPERATOR 1 converge.=,
 	FUNCTION 1 converge.ormap_hash(converge.ormap),
 	FUNCTION 2 converge.ormap_hash_extended(converge.ormap, bigint);
@@ -13805,7 +15775,7 @@ CREATE OPERATOR converge.*>= (
 COMMENT ON OPERATOR converge.*>= (converge.ormap, converge.ormap) IS
 	'sorts after or equal';
 
-CREATE OPERATOR CLASS converge.ormap_ops DEFAULT FOR TYPE converge.ormap USING btree AS
+CREATE OPERATOR CLASS converge.ormap_ops FOR TYPE converge.ormap USING btree AS
 	OPERATOR 1 converge.*<,
 	OPERATOR 2 converge.*<=,
 	OPERATOR 3 converge.=,
@@ -13819,16 +15789,15 @@ COMMENT ON OPERATOR FAMILY converge.ormap_ops USING btree IS
 
 
 CREATE FUNCTION converge.ormap_value_eq(converge.ormap, converge.ormap) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE
-	SUPPORT converge.value_eq_support;
+	AS 'MODULE_PATHNAME', 'reading_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.ormap_value_eq(converge.ormap, converge.ormap) IS
 	'implementation of operator =';
 
 CREATE FUNCTION converge.ormap_value_ne(converge.ormap, converge.ormap) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+	AS 'MODULE_PATHNAME', 'reading_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.ormap_value_ne(converge.ormap, converge.ormap) IS
 	'implementation of operator <>';
-
+--
 
 CREATE OPERATOR pg_catalog.= (
 	FUNCTION = converge.ormap_value_eq,
@@ -13837,10 +15806,120 @@ CREATE OPERATOR pg_catalog.= (
 	COMMUTATOR = OPERATOR(pg_catalog.=),
 	NEGATOR = OPERATOR(pg_catalog.<>),
 	RESTRICT = eqsel,
-	JOIN = eqjoinsel
+	JOIN = eqjoinsel,
+	HASHES, MERGES
 );
 COMMENT ON OPERATOR pg_catalog.= (converge.ormap, converge.ormap) IS
 	'equal';
+
+
+
+CREATE FUNCTION converge.ormap_value_lt(converge.ormap, converge.ormap) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_lt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.ormap_value_lt(converge.ormap, converge.ormap) IS
+	'implementation of operator <';
+
+CREATE OPERATOR converge_internal.< (
+	FUNCTION = converge.ormap_value_lt,
+	LEFTARG = converge.ormap,
+	RIGHTARG = converge.ormap,
+	COMMUTATOR = OPERATOR(converge_internal.>),
+	NEGATOR = OPERATOR(converge_internal.>=),
+	RESTRICT = scalarltsel,
+	JOIN = scalarltjoinsel
+);
+COMMENT ON OPERATOR converge_internal.< (converge.ormap, converge.ormap) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.ormap_value_le(converge.ormap, converge.ormap) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_le' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.ormap_value_le(converge.ormap, converge.ormap) IS
+	'implementation of operator <=';
+
+CREATE OPERATOR converge_internal.<= (
+	FUNCTION = converge.ormap_value_le,
+	LEFTARG = converge.ormap,
+	RIGHTARG = converge.ormap,
+	COMMUTATOR = OPERATOR(converge_internal.>=),
+	NEGATOR = OPERATOR(converge_internal.>),
+	RESTRICT = scalarlesel,
+	JOIN = scalarlejoinsel
+);
+COMMENT ON OPERATOR converge_internal.<= (converge.ormap, converge.ormap) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.ormap_value_gt(converge.ormap, converge.ormap) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_gt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.ormap_value_gt(converge.ormap, converge.ormap) IS
+	'implementation of operator >';
+
+CREATE OPERATOR converge_internal.> (
+	FUNCTION = converge.ormap_value_gt,
+	LEFTARG = converge.ormap,
+	RIGHTARG = converge.ormap,
+	COMMUTATOR = OPERATOR(converge_internal.<),
+	NEGATOR = OPERATOR(converge_internal.<=),
+	RESTRICT = scalargtsel,
+	JOIN = scalargtjoinsel
+);
+COMMENT ON OPERATOR converge_internal.> (converge.ormap, converge.ormap) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.ormap_value_ge(converge.ormap, converge.ormap) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_ge' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.ormap_value_ge(converge.ormap, converge.ormap) IS
+	'implementation of operator >=';
+
+CREATE OPERATOR converge_internal.>= (
+	FUNCTION = converge.ormap_value_ge,
+	LEFTARG = converge.ormap,
+	RIGHTARG = converge.ormap,
+	COMMUTATOR = OPERATOR(converge_internal.<=),
+	NEGATOR = OPERATOR(converge_internal.<),
+	RESTRICT = scalargesel,
+	JOIN = scalargejoinsel
+);
+COMMENT ON OPERATOR converge_internal.>= (converge.ormap, converge.ormap) IS
+	'order by plain value';
+
+CREATE FUNCTION converge.ormap_value_cmp(converge.ormap, converge.ormap) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_sort_cmp' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.ormap_value_cmp(converge.ormap, converge.ormap) IS
+	'less-equal-greater';
+
+CREATE OPERATOR CLASS converge.ormap_value_ops DEFAULT FOR TYPE converge.ormap USING btree AS
+	OPERATOR 1 converge_internal.<,
+	OPERATOR 2 converge_internal.<=,
+	OPERATOR 3 pg_catalog.=,
+	OPERATOR 4 converge_internal.>=,
+	OPERATOR 5 converge_internal.>,
+	FUNCTION 1 converge.ormap_value_cmp(converge.ormap, converge.ormap);
+COMMENT ON OPERATOR CLASS converge.ormap_value_ops USING btree IS
+	'order by plain value';
+COMMENT ON OPERATOR FAMILY converge.ormap_value_ops USING btree IS
+	'order by plain value';
+
+CREATE FUNCTION converge.ormap_value_hash(converge.ormap) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_hash' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.ormap_value_hash(converge.ormap) IS
+	'hash';
+
+CREATE FUNCTION converge.ormap_value_hash_extended(converge.ormap, bigint) RETURNS bigint
+	AS 'MODULE_PATHNAME', 'reading_hash_extended' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.ormap_value_hash_extended(converge.ormap, bigint) IS
+	'hash';
+
+CREATE OPERATOR CLASS converge.ormap_value_ops DEFAULT FOR TYPE converge.ormap USING hash AS
+	OPERATOR 1 pg_catalog.=,
+	FUNCTION 1 converge.ormap_value_hash(converge.ormap),
+	FUNCTION 2 converge.ormap_value_hash_extended(converge.ormap, bigint);
+COMMENT ON OPERATOR CLASS converge.ormap_value_ops USING hash IS
+	'equality by plain value';
+COMMENT ON OPERATOR FAMILY converge.ormap_value_ops USING hash IS
+	'equality by plain value';
 
 CREATE OPERATOR pg_catalog.<> (
 	FUNCTION = converge.ormap_value_ne,
@@ -14388,7 +16467,7 @@ CREATE OPERATOR converge.= (
 	NEGATOR = OPERATOR(converge.<>),
 	RESTRICT = eqsel,
 	JOIN = eqjoinsel,
-	HASHES
+	MERGES
 );
 COMMENT ON OPERATOR converge.= (converge.cart, converge.cart) IS
 	'equal states, which is more than equal values';
@@ -14415,7 +16494,7 @@ CREATE FUNCTION converge.cart_hash_extended(converge.cart, bigint) RETURNS bigin
 COMMENT ON FUNCTION converge.cart_hash_extended(converge.cart, bigint) IS
 	'hash';
 
-CREATE OPERATOR CLASS converge.cart_ops DEFAULT FOR TYPE converge.cart USING hash AS
+CREATE OPERATOR CLASS converge.cart_ops FOR TYPE converge.cart USING hash AS
 	OPERATOR 1 converge.=,
 	FUNCTION 1 converge.cart_hash(converge.cart),
 	FUNCTION 2 converge.cart_hash_extended(converge.cart, bigint);
@@ -14498,7 +16577,7 @@ CREATE OPERATOR converge.*>= (
 COMMENT ON OPERATOR converge.*>= (converge.cart, converge.cart) IS
 	'sorts after or equal';
 
-CREATE OPERATOR CLASS converge.cart_ops DEFAULT FOR TYPE converge.cart USING btree AS
+CREATE OPERATOR CLASS converge.cart_ops FOR TYPE converge.cart USING btree AS
 	OPERATOR 1 converge.*<,
 	OPERATOR 2 converge.*<=,
 	OPERATOR 3 converge.=,
@@ -14512,16 +16591,15 @@ COMMENT ON OPERATOR FAMILY converge.cart_ops USING btree IS
 
 
 CREATE FUNCTION converge.cart_value_eq(converge.cart, converge.cart) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE
-	SUPPORT converge.value_eq_support;
+	AS 'MODULE_PATHNAME', 'reading_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.cart_value_eq(converge.cart, converge.cart) IS
 	'implementation of operator =';
 
 CREATE FUNCTION converge.cart_value_ne(converge.cart, converge.cart) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+	AS 'MODULE_PATHNAME', 'reading_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.cart_value_ne(converge.cart, converge.cart) IS
 	'implementation of operator <>';
-
+--
 
 CREATE OPERATOR pg_catalog.= (
 	FUNCTION = converge.cart_value_eq,
@@ -14530,10 +16608,120 @@ CREATE OPERATOR pg_catalog.= (
 	COMMUTATOR = OPERATOR(pg_catalog.=),
 	NEGATOR = OPERATOR(pg_catalog.<>),
 	RESTRICT = eqsel,
-	JOIN = eqjoinsel
+	JOIN = eqjoinsel,
+	HASHES, MERGES
 );
 COMMENT ON OPERATOR pg_catalog.= (converge.cart, converge.cart) IS
 	'equal';
+
+
+
+CREATE FUNCTION converge.cart_value_lt(converge.cart, converge.cart) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_lt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.cart_value_lt(converge.cart, converge.cart) IS
+	'implementation of operator <';
+
+CREATE OPERATOR converge_internal.< (
+	FUNCTION = converge.cart_value_lt,
+	LEFTARG = converge.cart,
+	RIGHTARG = converge.cart,
+	COMMUTATOR = OPERATOR(converge_internal.>),
+	NEGATOR = OPERATOR(converge_internal.>=),
+	RESTRICT = scalarltsel,
+	JOIN = scalarltjoinsel
+);
+COMMENT ON OPERATOR converge_internal.< (converge.cart, converge.cart) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.cart_value_le(converge.cart, converge.cart) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_le' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.cart_value_le(converge.cart, converge.cart) IS
+	'implementation of operator <=';
+
+CREATE OPERATOR converge_internal.<= (
+	FUNCTION = converge.cart_value_le,
+	LEFTARG = converge.cart,
+	RIGHTARG = converge.cart,
+	COMMUTATOR = OPERATOR(converge_internal.>=),
+	NEGATOR = OPERATOR(converge_internal.>),
+	RESTRICT = scalarlesel,
+	JOIN = scalarlejoinsel
+);
+COMMENT ON OPERATOR converge_internal.<= (converge.cart, converge.cart) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.cart_value_gt(converge.cart, converge.cart) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_gt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.cart_value_gt(converge.cart, converge.cart) IS
+	'implementation of operator >';
+
+CREATE OPERATOR converge_internal.> (
+	FUNCTION = converge.cart_value_gt,
+	LEFTARG = converge.cart,
+	RIGHTARG = converge.cart,
+	COMMUTATOR = OPERATOR(converge_internal.<),
+	NEGATOR = OPERATOR(converge_internal.<=),
+	RESTRICT = scalargtsel,
+	JOIN = scalargtjoinsel
+);
+COMMENT ON OPERATOR converge_internal.> (converge.cart, converge.cart) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.cart_value_ge(converge.cart, converge.cart) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_ge' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.cart_value_ge(converge.cart, converge.cart) IS
+	'implementation of operator >=';
+
+CREATE OPERATOR converge_internal.>= (
+	FUNCTION = converge.cart_value_ge,
+	LEFTARG = converge.cart,
+	RIGHTARG = converge.cart,
+	COMMUTATOR = OPERATOR(converge_internal.<=),
+	NEGATOR = OPERATOR(converge_internal.<),
+	RESTRICT = scalargesel,
+	JOIN = scalargejoinsel
+);
+COMMENT ON OPERATOR converge_internal.>= (converge.cart, converge.cart) IS
+	'order by plain value';
+
+CREATE FUNCTION converge.cart_value_cmp(converge.cart, converge.cart) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_sort_cmp' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.cart_value_cmp(converge.cart, converge.cart) IS
+	'less-equal-greater';
+
+CREATE OPERATOR CLASS converge.cart_value_ops DEFAULT FOR TYPE converge.cart USING btree AS
+	OPERATOR 1 converge_internal.<,
+	OPERATOR 2 converge_internal.<=,
+	OPERATOR 3 pg_catalog.=,
+	OPERATOR 4 converge_internal.>=,
+	OPERATOR 5 converge_internal.>,
+	FUNCTION 1 converge.cart_value_cmp(converge.cart, converge.cart);
+COMMENT ON OPERATOR CLASS converge.cart_value_ops USING btree IS
+	'order by plain value';
+COMMENT ON OPERATOR FAMILY converge.cart_value_ops USING btree IS
+	'order by plain value';
+
+CREATE FUNCTION converge.cart_value_hash(converge.cart) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_hash' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.cart_value_hash(converge.cart) IS
+	'hash';
+
+CREATE FUNCTION converge.cart_value_hash_extended(converge.cart, bigint) RETURNS bigint
+	AS 'MODULE_PATHNAME', 'reading_hash_extended' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.cart_value_hash_extended(converge.cart, bigint) IS
+	'hash';
+
+CREATE OPERATOR CLASS converge.cart_value_ops DEFAULT FOR TYPE converge.cart USING hash AS
+	OPERATOR 1 pg_catalog.=,
+	FUNCTION 1 converge.cart_value_hash(converge.cart),
+	FUNCTION 2 converge.cart_value_hash_extended(converge.cart, bigint);
+COMMENT ON OPERATOR CLASS converge.cart_value_ops USING hash IS
+	'equality by plain value';
+COMMENT ON OPERATOR FAMILY converge.cart_value_ops USING hash IS
+	'equality by plain value';
 
 CREATE OPERATOR pg_catalog.<> (
 	FUNCTION = converge.cart_value_ne,
@@ -14931,7 +17119,7 @@ CREATE OPERATOR converge.= (
 	NEGATOR = OPERATOR(converge.<>),
 	RESTRICT = eqsel,
 	JOIN = eqjoinsel,
-	HASHES
+	MERGES
 );
 COMMENT ON OPERATOR converge.= (converge.document, converge.document) IS
 	'equal states, which is more than equal texts';
@@ -14958,7 +17146,7 @@ CREATE FUNCTION converge.document_hash_extended(converge.document, bigint) RETUR
 COMMENT ON FUNCTION converge.document_hash_extended(converge.document, bigint) IS
 	'hash';
 
-CREATE OPERATOR CLASS converge.document_ops DEFAULT FOR TYPE converge.document USING hash AS
+CREATE OPERATOR CLASS converge.document_ops FOR TYPE converge.document USING hash AS
 	OPERATOR 1 converge.=,
 	FUNCTION 1 converge.document_hash(converge.document),
 	FUNCTION 2 converge.document_hash_extended(converge.document, bigint);
@@ -15041,7 +17229,7 @@ CREATE OPERATOR converge.*>= (
 COMMENT ON OPERATOR converge.*>= (converge.document, converge.document) IS
 	'sorts after or equal';
 
-CREATE OPERATOR CLASS converge.document_ops DEFAULT FOR TYPE converge.document USING btree AS
+CREATE OPERATOR CLASS converge.document_ops FOR TYPE converge.document USING btree AS
 	OPERATOR 1 converge.*<,
 	OPERATOR 2 converge.*<=,
 	OPERATOR 3 converge.=,
@@ -15055,16 +17243,15 @@ COMMENT ON OPERATOR FAMILY converge.document_ops USING btree IS
 
 
 CREATE FUNCTION converge.document_value_eq(converge.document, converge.document) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE
-	SUPPORT converge.value_eq_support;
+	AS 'MODULE_PATHNAME', 'reading_eq' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.document_value_eq(converge.document, converge.document) IS
 	'implementation of operator =';
 
 CREATE FUNCTION converge.document_value_ne(converge.document, converge.document) RETURNS boolean
-	AS 'MODULE_PATHNAME', 'crdt_value_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+	AS 'MODULE_PATHNAME', 'reading_ne' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
 COMMENT ON FUNCTION converge.document_value_ne(converge.document, converge.document) IS
 	'implementation of operator <>';
-
+--
 
 CREATE OPERATOR pg_catalog.= (
 	FUNCTION = converge.document_value_eq,
@@ -15073,10 +17260,120 @@ CREATE OPERATOR pg_catalog.= (
 	COMMUTATOR = OPERATOR(pg_catalog.=),
 	NEGATOR = OPERATOR(pg_catalog.<>),
 	RESTRICT = eqsel,
-	JOIN = eqjoinsel
+	JOIN = eqjoinsel,
+	HASHES, MERGES
 );
 COMMENT ON OPERATOR pg_catalog.= (converge.document, converge.document) IS
 	'equal';
+
+
+
+CREATE FUNCTION converge.document_value_lt(converge.document, converge.document) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_lt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.document_value_lt(converge.document, converge.document) IS
+	'implementation of operator <';
+
+CREATE OPERATOR converge_internal.< (
+	FUNCTION = converge.document_value_lt,
+	LEFTARG = converge.document,
+	RIGHTARG = converge.document,
+	COMMUTATOR = OPERATOR(converge_internal.>),
+	NEGATOR = OPERATOR(converge_internal.>=),
+	RESTRICT = scalarltsel,
+	JOIN = scalarltjoinsel
+);
+COMMENT ON OPERATOR converge_internal.< (converge.document, converge.document) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.document_value_le(converge.document, converge.document) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_le' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.document_value_le(converge.document, converge.document) IS
+	'implementation of operator <=';
+
+CREATE OPERATOR converge_internal.<= (
+	FUNCTION = converge.document_value_le,
+	LEFTARG = converge.document,
+	RIGHTARG = converge.document,
+	COMMUTATOR = OPERATOR(converge_internal.>=),
+	NEGATOR = OPERATOR(converge_internal.>),
+	RESTRICT = scalarlesel,
+	JOIN = scalarlejoinsel
+);
+COMMENT ON OPERATOR converge_internal.<= (converge.document, converge.document) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.document_value_gt(converge.document, converge.document) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_gt' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.document_value_gt(converge.document, converge.document) IS
+	'implementation of operator >';
+
+CREATE OPERATOR converge_internal.> (
+	FUNCTION = converge.document_value_gt,
+	LEFTARG = converge.document,
+	RIGHTARG = converge.document,
+	COMMUTATOR = OPERATOR(converge_internal.<),
+	NEGATOR = OPERATOR(converge_internal.<=),
+	RESTRICT = scalargtsel,
+	JOIN = scalargtjoinsel
+);
+COMMENT ON OPERATOR converge_internal.> (converge.document, converge.document) IS
+	'order by plain value';
+
+
+CREATE FUNCTION converge.document_value_ge(converge.document, converge.document) RETURNS boolean
+	AS 'MODULE_PATHNAME', 'reading_sort_ge' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.document_value_ge(converge.document, converge.document) IS
+	'implementation of operator >=';
+
+CREATE OPERATOR converge_internal.>= (
+	FUNCTION = converge.document_value_ge,
+	LEFTARG = converge.document,
+	RIGHTARG = converge.document,
+	COMMUTATOR = OPERATOR(converge_internal.<=),
+	NEGATOR = OPERATOR(converge_internal.<),
+	RESTRICT = scalargesel,
+	JOIN = scalargejoinsel
+);
+COMMENT ON OPERATOR converge_internal.>= (converge.document, converge.document) IS
+	'order by plain value';
+
+CREATE FUNCTION converge.document_value_cmp(converge.document, converge.document) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_sort_cmp' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.document_value_cmp(converge.document, converge.document) IS
+	'less-equal-greater';
+
+CREATE OPERATOR CLASS converge.document_value_ops DEFAULT FOR TYPE converge.document USING btree AS
+	OPERATOR 1 converge_internal.<,
+	OPERATOR 2 converge_internal.<=,
+	OPERATOR 3 pg_catalog.=,
+	OPERATOR 4 converge_internal.>=,
+	OPERATOR 5 converge_internal.>,
+	FUNCTION 1 converge.document_value_cmp(converge.document, converge.document);
+COMMENT ON OPERATOR CLASS converge.document_value_ops USING btree IS
+	'order by plain value';
+COMMENT ON OPERATOR FAMILY converge.document_value_ops USING btree IS
+	'order by plain value';
+
+CREATE FUNCTION converge.document_value_hash(converge.document) RETURNS integer
+	AS 'MODULE_PATHNAME', 'reading_hash' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.document_value_hash(converge.document) IS
+	'hash';
+
+CREATE FUNCTION converge.document_value_hash_extended(converge.document, bigint) RETURNS bigint
+	AS 'MODULE_PATHNAME', 'reading_hash_extended' LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE;
+COMMENT ON FUNCTION converge.document_value_hash_extended(converge.document, bigint) IS
+	'hash';
+
+CREATE OPERATOR CLASS converge.document_value_ops DEFAULT FOR TYPE converge.document USING hash AS
+	OPERATOR 1 pg_catalog.=,
+	FUNCTION 1 converge.document_value_hash(converge.document),
+	FUNCTION 2 converge.document_value_hash_extended(converge.document, bigint);
+COMMENT ON OPERATOR CLASS converge.document_value_ops USING hash IS
+	'equality by plain value';
+COMMENT ON OPERATOR FAMILY converge.document_value_ops USING hash IS
+	'equality by plain value';
 
 CREATE OPERATOR pg_catalog.<> (
 	FUNCTION = converge.document_value_ne,
@@ -15693,6 +17990,23 @@ CREATE FUNCTION converge.copied(anyelement) RETURNS anyelement
     LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE AS 'MODULE_PATHNAME', 'copied';
 COMMENT ON FUNCTION converge.copied(anyelement) IS
     'marks a value that is copied from another row; added to statements automatically';
+
+-- Labels (labels.c); converge.set_branch_access() attaches these.
+
+CREATE FUNCTION converge.label_row() RETURNS trigger
+    LANGUAGE C VOLATILE AS 'MODULE_PATHNAME', 'label_row';
+COMMENT ON FUNCTION converge.label_row() IS
+    'trigger: sets the label that says which branch a row belongs to';
+
+CREATE FUNCTION converge.label_children() RETURNS trigger
+    LANGUAGE C VOLATILE AS 'MODULE_PATHNAME', 'label_children';
+COMMENT ON FUNCTION converge.label_children() IS
+    'trigger: has the children of a row follow it to another branch';
+
+CREATE FUNCTION converge.new_row_id() RETURNS converge.row_state
+    LANGUAGE C VOLATILE PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'new_row_id';
+COMMENT ON FUNCTION converge.new_row_id() IS
+    'implementation of the default of the column _branch_row in a copy of its table';
 /*
  * What conflicts apply has resolved, for the owner of the table.
  */
@@ -15775,7 +18089,7 @@ COMMENT ON COLUMN converge.loss_log.was_here IS
 COMMENT ON COLUMN converge.loss_log.stamp_here IS
     'timestamp of the local value; several writes of a peer can conflict with the same local value';
 COMMENT ON COLUMN converge.loss_log.strategy IS
-    'max if the column was seen to give out numbers';
+    'max if the column was seen to give out numbers; for a moved row, what happened and its tag';
 COMMENT ON COLUMN converge.loss_log.was_raised IS
     'whether both nodes have probably added to a counter';
 COMMENT ON COLUMN converge.loss_log.numbered_relid IS
@@ -15841,6 +18155,22 @@ CREATE INDEX key_updates_tag_idx ON converge.key_updates (key_tag);
 COMMENT ON TABLE converge.key_updates IS
     'internal: the keys that rows had before an UPDATE on this node, for converge.erase()';
 
+-- See move_notes.h.  This table is dumped, so it must be readable by all who may dump the database.
+-- It has no key, since a dump may be restored where its rows exist.
+CREATE TABLE converge.move_notes (
+    noted_at timestamptz NOT NULL,
+    deleted_at int8 NOT NULL,
+    leaving int2 NOT NULL,
+    is_lost bool NOT NULL,
+    is_renamed bool NOT NULL,
+    tag bytea NOT NULL
+);
+ALTER TABLE converge.move_notes REPLICA IDENTITY FULL;
+COMMENT ON TABLE converge.move_notes IS
+    'internal: the halves of moves that branches have handed in to a restored office';
+GRANT SELECT ON converge.move_notes TO PUBLIC;
+SELECT pg_catalog.pg_extension_config_dump('converge.move_notes', '');
+
 -- See pending_erasures.h.
 CREATE TABLE converge.pending_erasures (
     id text PRIMARY KEY,
@@ -15862,6 +18192,20 @@ CREATE TABLE converge.acknowledgments (
 COMMENT ON TABLE converge.acknowledgments IS
     'for each column or kind of loss, a clock that covers what was acknowledged on this node';
 
+-- A table and subject may have several rows, so that the manager need not wait for a user.
+CREATE TABLE converge.dropped_losses (
+    relid oid NOT NULL,
+    subject text NOT NULL,
+    dropped_table text,
+    losses int8 NOT NULL,
+    first_id int8 NOT NULL,
+    last_id int8 NOT NULL,
+    clock converge.vclock       -- null unless all of them had one
+);
+ALTER TABLE converge.dropped_losses REPLICA IDENTITY FULL;
+COMMENT ON TABLE converge.dropped_losses IS
+    'how many unreviewed losses were deleted at converge.conflict_limit, by column or kind';
+
 CREATE VIEW converge.losses WITH (security_barrier) AS
     SELECT l.id, l.at, l.relid::regclass AS "table", l.kind, l.key, l.column_name, l.lost, l.kept,
         l.lost_by, l.acknowledged, l.dropped_table
@@ -15873,8 +18217,8 @@ COMMENT ON VIEW converge.losses IS
     'security applies to you';
 COMMENT ON COLUMN converge.losses.kind IS
     'overwritten, overlapped, miscounted, number_reused, out_of_range, below_zero, replaced, '
-    'deleted, revived, doubled, united, strategy_changed, refused, column_dropped, or '
-    'table_dropped';
+    'deleted, revived, doubled, united, strategy_changed, refused, quarantined, set_aside, '
+    'counted_twice, repaired, unrecovered, moved, column_dropped, or table_dropped';
 COMMENT ON COLUMN converge.losses.dropped_table IS
     'name of a table that a migration has dropped; only superusers see its losses';
 COMMENT ON COLUMN converge.losses.column_name IS 'null if the loss concerns the whole row';
@@ -15904,6 +18248,45 @@ CREATE INDEX resent_tables_relid_idx ON converge.resent_tables (relid);
 ALTER TABLE converge.resent_tables REPLICA IDENTITY FULL;
 COMMENT ON TABLE converge.resent_tables IS
     'internal: the partitioned tables in which another node has replaced missing rows here';
+-- See truncations.h.
+
+CREATE TABLE converge.truncations (
+    relid oid PRIMARY KEY,
+    note text NOT NULL,
+    stamp bigint NOT NULL,
+    had text NOT NULL
+);
+COMMENT ON TABLE converge.truncations IS
+    'internal: the latest TRUNCATE of each table or partition that has left no tombstones';
+-- orphan_searches.h explains the columns.
+
+CREATE TABLE converge.orphan_searches (
+    foreign_key oid PRIMARY KEY,
+    found text,
+    last_sqlstate text,
+    can_probe boolean NOT NULL,
+    searched_at timestamptz NOT NULL,
+    search_ms int8 NOT NULL,
+    probed_at timestamptz NOT NULL,
+    probe_after timestamptz NOT NULL,
+    doubted_at timestamptz NOT NULL,
+    settled bytea NOT NULL,
+    search_after timestamptz NOT NULL
+);
+COMMENT ON TABLE converge.orphan_searches IS
+    'internal: what the search for orphans has found in the foreign keys of large tables';
+
+CREATE FUNCTION converge_internal.label_of_parents(labels text[], reader text) RETURNS text
+    LANGUAGE C IMMUTABLE PARALLEL SAFE AS 'MODULE_PATHNAME', 'label_of_parents';
+COMMENT ON FUNCTION converge_internal.label_of_parents(text[], text) IS
+    'internal: the label of a row whose parents have these labels';
+-- Whether this node is catching up after a restore; see src/group/members/catch_up.c.
+
+CREATE TABLE converge.behind (
+    singleton bool PRIMARY KEY DEFAULT true CHECK (singleton)
+);
+COMMENT ON TABLE converge.behind IS
+    'internal: has a row while the writers of a restored or promoted node wait';
 -- Which release every member runs.
 
 CREATE TABLE converge.member_versions (
@@ -15912,7 +18295,7 @@ CREATE TABLE converge.member_versions (
     heard_at int8 NOT NULL
 );
 COMMENT ON TABLE converge.member_versions IS
-    'last reported version of each other node; 0.2.0 is stored as 2000, older versions as 0';
+    'last known version of each other node; 1.2.3 is stored as 1002003';
 
 CREATE FUNCTION converge.versions(request bytea) RETURNS bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'versions';
@@ -15922,13 +18305,23 @@ COMMENT ON FUNCTION converge.versions(bytea) IS
 CREATE FUNCTION converge.all_run(version text) RETURNS boolean
     LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'all_run';
 COMMENT ON FUNCTION converge.all_run(text) IS
-    'whether all members run at least this version of pg_converge; an unknown version counts as '
-    'older';
+    'whether all members run at least this version of pg_converge';
 
 CREATE FUNCTION converge_internal.all_have(capability text) RETURNS boolean
     LANGUAGE C VOLATILE STRICT PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'all_have';
 COMMENT ON FUNCTION converge_internal.all_have(text) IS
     'internal: whether all members run a release that has this capability';
+
+CREATE FUNCTION converge_internal.check_version(node_name text, version text) RETURNS void
+    LANGUAGE C STABLE STRICT PARALLEL SAFE AS 'MODULE_PATHNAME', 'check_version';
+COMMENT ON FUNCTION converge_internal.check_version(text, text) IS
+    'internal: raise an error if a node runs a release that this one does not talk to';
+
+CREATE FUNCTION converge_internal.outdated_nodes(OUT node_name text, OUT version text,
+    OUT needed text) RETURNS SETOF record
+    LANGUAGE C VOLATILE PARALLEL RESTRICTED ROWS 1 AS 'MODULE_PATHNAME', 'outdated_nodes';
+COMMENT ON FUNCTION converge_internal.outdated_nodes() IS
+    'internal: the nodes that have said that they run such a release';
 -- What peers call.  Nobody may but roles named by grant_peer().
 
 CREATE FUNCTION converge.hello(request bytea) RETURNS bytea
@@ -15936,17 +18329,24 @@ CREATE FUNCTION converge.hello(request bytea) RETURNS bytea
 COMMENT ON FUNCTION converge.hello(bytea) IS
     'peer protocol: handshake that identifies both nodes';
 
+-- No node calls these two any more, but dumps have privileges on them.
+CREATE FUNCTION converge.transfer(request bytea) RETURNS SETOF bytea
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 1000 AS 'MODULE_PATHNAME', 'transfer';
+COMMENT ON FUNCTION converge.transfer(bytea) IS
+    'peer protocol: no longer in use';
+
 CREATE FUNCTION converge.pull(request bytea) RETURNS SETOF bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'pull';
 COMMENT ON FUNCTION converge.pull(bytea) IS
-    'peer protocol: acknowledge entries and fetch new ones from the change log';
+    'peer protocol: no longer in use';
 
 REVOKE ALL ON FUNCTION converge.hello(bytea), converge.pull(bytea) FROM PUBLIC;
 
 CREATE FUNCTION converge.follow(request bytea) RETURNS SETOF bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'follow';
 COMMENT ON FUNCTION converge.follow(bytea) IS
-    'peer protocol: like pull(), and also send entries that commit shortly afterwards';
+    'peer protocol: acknowledge entries and fetch new ones, also those that commit soon'
+    ' afterwards';
 
 CREATE FUNCTION converge.stream(request bytea) RETURNS SETOF bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'converge_stream';
@@ -16416,7 +18816,8 @@ CREATE TABLE converge.branch_access (
     split_column int2 NOT NULL, -- its attribute number, or 0
     deletes bool NOT NULL,
     set_at int8 NOT NULL,
-    set_by text NOT NULL
+    set_by text NOT NULL,
+    flags int2 NOT NULL DEFAULT 0   -- see cvg_access_flags()
 );
 COMMENT ON TABLE converge.branch_access IS
     'internal: what branches may do in each table; see converge.branch_tables';
@@ -16429,32 +18830,115 @@ CREATE INDEX stale_tables_relid_idx ON converge.stale_tables (relid);
 ALTER TABLE converge.stale_tables REPLICA IDENTITY FULL;
 COMMENT ON TABLE converge.stale_tables IS
     'internal: the tables that this branch has to copy again, because its terms have changed';
+
+CREATE FUNCTION converge_internal.reads_label(label text, owns text[], nulls bool, has_reader bool)
+    RETURNS bool LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE AS 'MODULE_PATHNAME', 'reads_label';
+COMMENT ON FUNCTION converge_internal.reads_label(text, text[], bool, bool) IS
+    'internal: does a branch with these values read the rows that have a label?';
+-- The rules of converge.set_schema_access(); see src/node/catalog/schema_rules.h.
+
+SET LOCAL search_path = pg_catalog, pg_temp;
+
+CREATE TABLE converge.schema_rules (
+    schema oid,
+    owner oid,
+    set_at int8 NOT NULL,
+    arguments jsonb NOT NULL,
+    PRIMARY KEY (schema, owner)
+);
+COMMENT ON TABLE converge.schema_rules IS
+    'internal: the rules for future tables; see converge.branch_schemas';
+GRANT SELECT ON converge.schema_rules TO PUBLIC;
+
+CREATE VIEW converge.branch_schemas AS
+    SELECT n.nspname AS schema, o.rolname AS owner, a.by, a.write, a.deletes, a.nulls, a.others,
+        a.future
+    FROM converge.schema_rules r JOIN pg_namespace n ON n.oid = r.schema
+        JOIN pg_roles o ON o.oid = r.owner,
+        jsonb_to_record(r.arguments)
+            a (by name, write text, deletes bool, nulls text, others text, future text);
+COMMENT ON VIEW converge.branch_schemas IS
+    'the arguments of the last converge.set_schema_access() for each schema and owner of tables';
+GRANT SELECT ON converge.branch_schemas TO PUBLIC;
+
+CREATE TABLE converge.unplaced_tables (
+    relid oid PRIMARY KEY,
+    created_at int8 NOT NULL,   -- 0 if that was not here, or before any rule
+    reason text
+);
+COMMENT ON TABLE converge.unplaced_tables IS
+    'internal: the tables that the rules for future tables have yet to place';
+
+CREATE TABLE converge.restored_rules (
+    schema_name text NOT NULL,
+    owner_name text NOT NULL,
+    set_at int8 NOT NULL,
+    arguments jsonb NOT NULL
+);
+ALTER TABLE converge.restored_rules REPLICA IDENTITY FULL;
+COMMENT ON TABLE converge.restored_rules IS
+    'internal: the rules for future tables in a dump, until this database creates a group';
+GRANT SELECT ON converge.restored_rules TO PUBLIC;
+SELECT pg_catalog.pg_extension_config_dump('converge.restored_rules',
+    'WHERE false UNION SELECT n.nspname::text, o.rolname::text, r.set_at, r.arguments'
+    ' FROM converge.schema_rules r JOIN pg_catalog.pg_namespace n ON n.oid = r.schema'
+    '   JOIN pg_catalog.pg_roles o ON o.oid = r.owner');
+-- What an office keeps while it recovers from its branches; see src/node/catalog/recovery.h.
+
+CREATE TABLE converge.recoveries (
+    node_name text PRIMARY KEY,
+    named_at int8 NOT NULL,
+    is_ordered bool NOT NULL DEFAULT false,
+    problem text,               -- this and the next columns are a CvgDelay
+    remedy text,
+    query text,
+    details text,
+    item text
+);
+COMMENT ON TABLE converge.recoveries IS
+    'internal: the branches that converge.recover_from() has named, until they have handed in';
+
+CREATE TABLE converge.offers (
+    node_name text PRIMARY KEY,
+    offered_at int8 NOT NULL,
+    offer jsonb NOT NULL
+);
+COMMENT ON TABLE converge.offers IS
+    'internal: the commands and terms that a branch has and this office has lost';
 -- The commands in the dump of a chain.  A shop may have been closed when they ran, and no other
 -- shop can send them.  So the group that the dump creates has them again, as already run.
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
 -- Of the notes, those are needed that change how tables and rows are identified, merged or
--- replicated, and the erasures, whose hashes not every role may see.  A command that the dumping
--- role may not read is replaced by one that fails, so that a shop which lacks it says so.
+-- replicated, the records of migrations, and the erasures, whose hashes not every role may see.  A
+-- command that the dumping role may not read is replaced by one that fails, so that a shop which
+-- lacks it says so.  The record of its migration has its text too, and is left out.
 CREATE FUNCTION converge_internal.commands_to_dump(OUT id text, OUT fields jsonb)
     RETURNS SETOF record
     LANGUAGE sql STABLE SECURITY DEFINER SET search_path TO pg_catalog, pg_temp
     AS $$
-WITH who (caller) AS (SELECT COALESCE(NULLIF(current_setting('role'), 'none'), session_user)::name)
+WITH who (caller) AS (SELECT COALESCE(NULLIF(current_setting('role'), 'none'), session_user)::name),
+    commands AS (SELECT c.*, pg_has_role(caller, 'pg_read_all_data', 'USAGE') OR c.role IN
+            (SELECT rolname FROM pg_roles WHERE pg_has_role(caller, oid, 'USAGE')) AS may_read
+        FROM converge.commands c, who)
 SELECT * FROM (
     SELECT c.id, jsonb_build_object('id', c.id, 'role', c.role, 'issued_at', c.issued_at)
-        || CASE WHEN pg_has_role(caller, 'pg_read_all_data', 'USAGE') OR c.role IN
-                (SELECT rolname FROM pg_roles WHERE pg_has_role(caller, oid, 'USAGE'))
+        || CASE WHEN c.may_read
             THEN jsonb_build_object('command', c.command, 'settings', c.settings)
             ELSE '{"command": "/* not in the dump of the office */", "settings": []}' END
-    FROM converge.commands c, who
+    FROM commands c
     WHERE NOT starts_with(c.command, '-- ')
     UNION ALL
     SELECT n.id, jsonb_build_object('id', n.id, 'kind', n.kind, 'facts', n.facts)
     FROM converge.notes n, who
     WHERE n.kind IN ('dropped', 'key_release', 'key_change', 'options', 'made_local')
-        OR n.kind = 'row_erasure' AND pg_has_role(caller, 'pg_read_all_data', 'USAGE')) a
+        OR n.kind IN ('row_erasure', 'migration')
+            AND pg_has_role(caller, 'pg_read_all_data', 'USAGE')
+        OR n.id IN (SELECT m.id FROM converge.notes m
+            CROSS JOIN jsonb_array_elements(m.facts -> 'steps') s
+            LEFT JOIN commands c ON c.id = s ->> 'command'
+            WHERE m.kind = 'migration' GROUP BY m.id HAVING every(c.may_read IS TRUE))) a
 WHERE EXISTS (SELECT FROM converge.branch_values)
     AND a.id NOT IN (SELECT r.id FROM converge.command_results r WHERE r.error IS NOT NULL)
 $$;
@@ -16511,7 +18995,7 @@ COMMENT ON FUNCTION converge.obstacles(regclass[]) IS
     'nothing';
 
 CREATE FUNCTION converge.change_key("table" regclass, key name DEFAULT NULL) RETURNS void
-    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'change_key';
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'change_key_checked';
 COMMENT ON FUNCTION converge.change_key(regclass, name) IS
     'change the key of a replicated table on all nodes to another unique index, by default the '
     'primary key';
@@ -16535,10 +19019,15 @@ CREATE FUNCTION converge.move_state("table" regclass, place text) RETURNS void
 COMMENT ON FUNCTION converge.move_state(regclass, text) IS
     'move the row states of a replicated table on this node to a column or outside the table';
 
-CREATE FUNCTION converge.state("row" anyelement) RETURNS converge.row_state
+CREATE FUNCTION converge.state("row" anyelement) RETURNS converge.row_version
     LANGUAGE C STABLE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'state';
 COMMENT ON FUNCTION converge.state(anyelement) IS
-    'row state of a row of a replicated table, as in SELECT converge.state(t) FROM t';
+    'state of a row of a replicated table, as in SELECT converge.state(t) FROM t';
+
+CREATE FUNCTION converge_internal.state("row" anyelement) RETURNS converge.row_state
+    LANGUAGE C STABLE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'state';
+COMMENT ON FUNCTION converge_internal.state(anyelement) IS
+    'internal: converge.state() for the views that were created before release 2.0.0';
 
 CREATE TABLE converge.replicated_schemas (
     schema oid PRIMARY KEY,
@@ -16856,11 +19345,11 @@ SET LOCAL search_path = pg_catalog, pg_temp;
 CREATE VIEW converge_internal.publishable AS
     SELECT r.relid, format('%I.%I', n.nspname, c.relname) AS name,
         -- the server needs all columns for REPLICA IDENTITY FULL, and takes no list of columns then
-        CASE WHEN a.attname IS NULL OR c.relreplident = 'f' THEN ''
+        CASE WHEN a.ours IS NULL OR c.relreplident = 'f' THEN ''
             ELSE (SELECT format(' (%s)', string_agg(quote_ident(o.attname), ', ' ORDER BY o.attnum))
                 FROM pg_attribute o
                 WHERE o.attrelid = c.oid AND o.attnum > 0 AND NOT o.attisdropped
-                    AND o.attgenerated = '' AND o.attname <> a.attname) END AS columns,
+                    AND o.attgenerated = '' AND o.attname <> ALL (a.ours)) END AS columns,
         -- without it the server refuses updates of a table that is published
         c.relreplident = 'f' OR EXISTS (SELECT FROM pg_index i
             WHERE i.indrelid = c.oid AND CASE c.relreplident
@@ -16868,8 +19357,10 @@ CREATE VIEW converge_internal.publishable AS
     FROM converge.replicated r
         JOIN pg_class c ON c.oid = r.relid AND NOT c.relispartition
         JOIN pg_namespace n ON n.oid = c.relnamespace AND n.nspname <> 'converge'
-        LEFT JOIN pg_attribute a
-            ON a.attrelid = c.oid AND a.attname = '_converge' AND NOT a.attisdropped;
+        CROSS JOIN LATERAL (SELECT array_agg(attname) FROM pg_attribute
+            WHERE attrelid = c.oid AND (attname IN ('_converge', '_branch_row')
+                OR attname = '_branch' AND attcollation IN (SELECT oid FROM pg_collation
+                    WHERE collname = 'POSIX'))) a (ours);
 COMMENT ON VIEW converge_internal.publishable IS
     'internal: replicated tables as converge.publish() names them in a publication';
 
@@ -17153,13 +19644,13 @@ GRANT SELECT ON converge.subscribed_tables TO PUBLIC;
 CREATE FUNCTION converge.ddl_subscription() RETURNS event_trigger
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'ddl_subscription';
 COMMENT ON FUNCTION converge.ddl_subscription() IS
-    'event trigger: warns about subscriptions that write to replicated tables';
+    'event trigger: has the rows of new subscriptions replicated';
 
 CREATE EVENT TRIGGER converge_ddl_subscription ON ddl_command_end
     WHEN TAG IN ('CREATE SUBSCRIPTION', 'ALTER SUBSCRIPTION')
     EXECUTE FUNCTION converge.ddl_subscription();
 COMMENT ON EVENT TRIGGER converge_ddl_subscription IS
-    'warns about subscriptions that write to replicated tables';
+    'has the rows of new subscriptions replicated';
 ALTER EVENT TRIGGER converge_ddl_subscription ENABLE ALWAYS;
 -- What a majority of the voters decides: leases, globally unique indexes, and the set of voters
 -- itself.  See lease.c, unique.c and src/group/majority/.
@@ -17553,11 +20044,6 @@ CREATE FUNCTION converge.snapshot(request bytea) RETURNS SETOF bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 1000 AS 'MODULE_PATHNAME', 'snapshot';
 COMMENT ON FUNCTION converge.snapshot(bytea) IS
     'peer protocol: snapshot of all replicated rows for a joining node';
-
-CREATE FUNCTION converge.transfer(request bytea) RETURNS SETOF bytea
-    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 1000 AS 'MODULE_PATHNAME', 'transfer';
-COMMENT ON FUNCTION converge.transfer(bytea) IS
-    'peer protocol: tells a joining node of release 0.4.0 to call snapshot()';
 
 CREATE FUNCTION converge.beside(request bytea) RETURNS bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'beside';
@@ -18404,8 +20890,6 @@ CREATE FUNCTION converge_internal.property_differences(properties jsonb, OUT kin
             AS is_equal) c
     WHERE CASE WHEN t.place IS NULL THEN kind NOT IN ('membership', 'server-wide setting')
         ELSE o.place IS NULL OR NOT c.is_equal OR (t.is_copied AND NOT o.is_copied) END
-        -- older peers report some of these
-        AND NOT (kind ~ 'setting' AND converge_internal.is_node_setting(name, role <> ''))
     $$;
 COMMENT ON FUNCTION converge_internal.property_differences(jsonb) IS
     'internal: how this database differs from the converge_internal.properties() of a peer';
@@ -18577,6 +21061,89 @@ CREATE FUNCTION converge_internal.scarce_sequences(OUT sequence regclass, OUT pe
         WHERE u.percent >= 75 $$;
 COMMENT ON FUNCTION converge_internal.scarce_sequences() IS
     'internal: sequences that will soon run out';
+
+CREATE FUNCTION converge_internal.sequence_position(sequence oid) RETURNS int8
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'sequence_position';
+COMMENT ON FUNCTION converge_internal.sequence_position(oid) IS
+    'internal: the last value of a sequence, or its next one if it was set to that';
+REVOKE ALL ON FUNCTION converge_internal.sequence_position(oid) FROM PUBLIC;
+-- Whether users have kept the keys of nodes without a sequence offset apart; see colliding_keys.c.
+
+SET LOCAL search_path = pg_catalog, pg_temp;
+
+-- The sequences that are defined unlike a serial column's, in a way that can set a node apart.
+-- Each generates the "remainder" plus multiples of its "step", from "start" to "end".
+CREATE FUNCTION converge_internal.custom_sequences() RETURNS jsonb
+    LANGUAGE sql SECURITY DEFINER SET search_path TO pg_catalog, pg_temp
+    AS $$
+    SELECT jsonb_object_agg(q.seqrelid::regclass::text, jsonb_build_object('step', q.seqincrement,
+        'remainder', converge_internal.sequence_position(q.seqrelid) % q.seqincrement,
+        'start', CASE WHEN q.seqincrement > 0
+            THEN LEAST(CASE WHEN q.seqcycle THEN q.seqmin END, q.seqstart,
+                converge_internal.sequence_position(q.seqrelid))
+            ELSE GREATEST(CASE WHEN q.seqcycle THEN q.seqmax END, q.seqstart,
+                converge_internal.sequence_position(q.seqrelid)) END,
+        'end', CASE WHEN q.seqincrement > 0 THEN q.seqmax ELSE q.seqmin END))
+    FROM pg_sequence q JOIN pg_class s ON s.oid = q.seqrelid AND s.relpersistence <> 't'
+    WHERE NOT EXISTS (SELECT FROM converge.own_numbers JOIN converge.node USING (node_name))
+        AND (q.seqincrement <> 1 OR q.seqstart >= 100000
+            OR q.seqmax NOT IN (32767, 2147483647, 9223372036854775807))
+    $$;
+COMMENT ON FUNCTION converge_internal.custom_sequences() IS
+    'internal: the sequences that users may have set apart, on a node without a sequence offset';
+
+-- "peers" has the facts of those that have answered.  A custom sequence is presumed to be apart
+-- from that of a peer which has no such one yet; that peer will compare the two.  Starts that are
+-- far from each other count as ranges, unless this node has run into the peer's.
+CREATE FUNCTION converge_internal.sequence_is_apart(sequence oid, peers jsonb) RETURNS bool
+    LANGUAGE sql STRICT SET search_path TO pg_catalog, pg_temp
+    AS $$
+    WITH own AS MATERIALIZED (
+        SELECT c IS NOT NULL AS is_custom, q.seqincrement::numeric AS step,
+            converge_internal.sequence_position($1)::numeric AS position,
+            COALESCE((c ->> 'start')::numeric, q.seqstart) AS start,
+            COALESCE((c ->> 'end')::numeric, q.seqmax) AS "end"
+        FROM pg_sequence q, jsonb_extract_path(converge_internal.custom_sequences(),
+            $1::regclass::text) c
+        WHERE q.seqrelid = $1)
+    SELECT COALESCE((SELECT bool_and(CASE
+            WHEN p #>> '{numbers,0}' IS NOT NULL
+                THEN abs(o.step) = (p #>> '{numbers,1}')::numeric
+                    AND (abs(o.position) - (p #>> '{numbers,0}')::numeric) % o.step <> 0
+            WHEN t.step IS NULL THEN o.is_custom
+            ELSE (o.position - t.remainder) % gcd(o.step, t.step) <> 0
+                OR GREATEST(o.start, o."end") < LEAST(t.start, t."end")
+                OR LEAST(o.start, o."end") > GREATEST(t.start, t."end")
+                OR abs(o.start - t.start) >= 99999
+                    AND t.start NOT BETWEEN SYMMETRIC o.start AND o.position END)
+        FROM jsonb_array_elements($2) p
+            LEFT JOIN LATERAL jsonb_to_record(NULLIF(p -> 'custom_sequences', 'null')
+                -> $1::regclass::text)
+                t (step numeric, remainder numeric, start numeric, "end" numeric) ON true),
+        o.is_custom)
+    FROM own o
+    $$;
+COMMENT ON FUNCTION converge_internal.sequence_is_apart(oid, jsonb) IS
+    'internal: does a sequence generate other values than those of its name on the peers?';
+REVOKE ALL ON FUNCTION converge_internal.sequence_is_apart(oid, jsonb) FROM PUBLIC;
+
+-- A column does so if its default is a new UUID, or has the name of this node.
+CREATE FUNCTION converge_internal.key_tells_nodes_apart(index oid) RETURNS bool
+    LANGUAGE sql STRICT SET search_path TO pg_catalog, pg_temp
+    AS $$
+    SELECT EXISTS (SELECT FROM pg_index i
+            JOIN pg_attrdef d ON d.adrelid = i.indrelid
+                AND d.adnum = ANY (i.indkey[0:i.indnkeyatts - 1]),
+            regexp_replace(pg_get_expr(d.adbin, d.adrelid), '''[^'']*''::regclass', '', 'g') code,
+            quote_literal(current_setting('converge.node_name')) own
+        WHERE i.indexrelid = $1
+            AND (code ~ '\m(gen_random_uuid|uuidv[47]|uuid7|uuid_generate_v[14])\(\)'
+                OR strpos(code, 'current_setting(''converge.node_name''') > 0
+                OR strpos(regexp_replace(code, '[-_:/.]''::', '''::', 'g'), own || '::') > 0))
+    $$;
+COMMENT ON FUNCTION converge_internal.key_tells_nodes_apart(oid) IS
+    'internal: has a key a column that is sure to get different values on different nodes?';
+REVOKE ALL ON FUNCTION converge_internal.key_tells_nodes_apart(oid) FROM PUBLIC;
 -- What a member sends or names to a new node besides the schema and the replicated rows.
 
 SET LOCAL search_path = pg_catalog, pg_temp;
@@ -18783,6 +21350,23 @@ CREATE VIEW converge_internal.differing_at_branch AS
 COMMENT ON VIEW converge_internal.differing_at_branch IS
     'internal: if this node is a branch, the tables that differ from those of its office';
 
+-- These are the losses of which check() warns at the branch itself, so a column whose strategy is
+-- "lww" is left out.  "name" is null for a dropped table.
+CREATE VIEW converge_internal.losses_at_branch AS
+    SELECT r.name, l.losses
+    FROM (SELECT relid, dropped_table, count(*) AS losses FROM converge.loss_log
+            WHERE NOT acknowledged AND (column_name IS NULL OR kind = 'strategy_changed'
+                OR (relid, column_name) NOT IN (
+                    SELECT "table", column_name FROM converge.strategies WHERE strategy = 'lww'))
+            GROUP BY relid, dropped_table
+            UNION ALL
+            SELECT relid, dropped_table, losses FROM converge.dropped_losses) l
+        LEFT JOIN converge_internal.replicated_names r USING (relid)
+    WHERE (l.dropped_table IS NOT NULL OR l.relid IN (SELECT c.oid FROM pg_class c))
+        AND EXISTS (SELECT FROM converge.branch_values b JOIN converge.node n USING (node_name));
+COMMENT ON VIEW converge_internal.losses_at_branch IS
+    'internal: if this node is a branch, how many losses of each table nobody has reviewed';
+
 CREATE TABLE converge.peer_facts (
     node_name text PRIMARY KEY,
     heard_at timestamptz NOT NULL,
@@ -18845,6 +21429,7 @@ CREATE VIEW converge_internal.own_facts AS
             WHERE c.state NOT IN ('streaming', 'loading')),
         'blocks', (SELECT COALESCE(jsonb_object_agg(b.name, b.blocks), '{}')
             FROM converge_internal.sequence_blocks b WHERE b.blocks <> '[1, 1]'),
+        'custom_sequences', converge_internal.custom_sequences(),
         -- the last values of sequences that belong to no column, which no rows can tell
         'sequences', (SELECT jsonb_object_agg(format('%I.%I', n.nspname, s.relname),
                 pg_sequence_last_value(s.oid))
@@ -18855,7 +21440,9 @@ CREATE VIEW converge_internal.own_facts AS
                 AND NOT EXISTS (SELECT FROM pg_depend d WHERE d.classid = 'pg_class'::regclass
                     AND d.objid = s.oid AND d.deptype IN ('a', 'i'))))
         || COALESCE((SELECT jsonb_build_object('differing', jsonb_agg(d.name))
-            FROM converge_internal.differing_at_branch d HAVING count(*) > 0), '{}') AS about;
+            FROM converge_internal.differing_at_branch d HAVING count(*) > 0), '{}')
+        || COALESCE((SELECT jsonb_build_object('losses', sum(l.losses), 'losing', jsonb_agg(l.name))
+            FROM converge_internal.losses_at_branch l HAVING count(*) > 0), '{}') AS about;
 COMMENT ON VIEW converge_internal.own_facts IS
     'internal: what converge.facts() reports about this node';
 
@@ -18950,7 +21537,6 @@ COMMENT ON VIEW converge_internal.own_access IS
 -- For each replicated table, hashes of its columns, defaults, constraints, triggers and policies.
 -- All but the first include the text of expressions, which depends on the server's version.
 -- Nodes of different releases compare these hashes, so the texts must stay as they are.
--- Releases before 0.6.0 neither send nor read "access".
 CREATE VIEW converge_internal.own_definitions AS
     SELECT jsonb_build_object('server', current_setting('server_version_num')::int4 / 10000,
         'access', (SELECT jsonb_object_agg(a.name, a.hashes) FROM converge_internal.own_access a),
@@ -18976,7 +21562,8 @@ CREATE VIEW converge_internal.own_definitions AS
                 FROM pg_index i
                 WHERE i.indrelid = c.oid AND i.indisunique
                     AND NOT EXISTS (SELECT FROM pg_constraint k
-                        WHERE k.conindid = i.indexrelid AND k.contype IN ('p', 'u', 'x'))) x
+                        WHERE k.conrelid = c.oid AND k.conindid = i.indexrelid
+                            AND k.contype IN ('p', 'u', 'x'))) x
             UNION ALL
             SELECT 4, string_agg(concat_ws(' ', pg_get_triggerdef(t.oid), t.tgenabled, p.prosrc),
                 ',' ORDER BY t.tgname)
@@ -19154,7 +21741,7 @@ COMMENT ON FUNCTION converge_internal.last_unsent_write() IS
 SELECT pg_catalog.pg_extension_config_dump('converge.unsent_writes',
     'WHERE false UNION SELECT w FROM converge_internal.last_unsent_write() w WHERE w IS NOT NULL');
 
-CREATE FUNCTION converge.create_group(name text, conninfo text, ddl boolean DEFAULT false,
+CREATE FUNCTION converge.create_group(name text, conninfo text, ddl boolean DEFAULT true,
     schemas text[] DEFAULT NULL, exclude text[] DEFAULT NULL, id_shares int4 DEFAULT 16,
     accept_peers text DEFAULT 'caller') RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'create_group';
@@ -19162,7 +21749,7 @@ COMMENT ON FUNCTION converge.create_group(text, text, boolean, text[], text[], i
     'make this database, with its data, the first node of a group';
 
 CREATE FUNCTION converge.join_group(name text, conninfo text, member_conninfo text,
-    ddl boolean DEFAULT false, witness boolean DEFAULT false, id_share int4 DEFAULT NULL,
+    ddl boolean DEFAULT NULL, witness boolean DEFAULT false, id_share int4 DEFAULT NULL,
     accept_peers text DEFAULT 'caller') RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'join_group';
 COMMENT ON FUNCTION converge.join_group(text, text, text, boolean, boolean, int4, text) IS
@@ -19219,8 +21806,8 @@ COMMENT ON FUNCTION converge_internal.stat_get_nodes() IS
     'internal: node status from shared memory; see the view converge.nodes';
 
 -- The status of each node: first this node's present one, then what the others have reported.
--- "number" of "total" is the node's sequence offset.  Releases before 0.4.0 report their offset
--- only among their facts (converge.peer_facts).
+-- "number" of "total" is the node's sequence offset.  Where the roster lacks it, it is taken from
+-- the node's facts (converge.peer_facts).
 CREATE VIEW converge_internal.roster_now AS
     WITH own AS (SELECT * FROM converge_internal.stat_get_nodes() WHERE is_local)
     SELECT own.node_name, own.state, COALESCE(r.witness, false) AS witness, own.voter,
@@ -19252,9 +21839,9 @@ CREATE FUNCTION converge_internal.own_voters(OUT recency int8, OUT voters text[]
 COMMENT ON FUNCTION converge_internal.own_voters() IS
     'internal: the latest set of voters that this node knows from its own votes';
 
--- The column "voter" comes from the latest set of voters that any member knows.  A node that does
--- not report its set of voters runs a release before 0.6.0, and may be the only one to know that it
--- votes.  So unless this node is a voter, we take its word for that.
+-- The column "voter" comes from the latest set of voters that any member knows.  A node whose
+-- set of voters has not arrived yet may be the only one to know that it votes.  So unless this node
+-- is a voter, we take its word for that.
 CREATE VIEW converge.nodes AS
     WITH members AS (SELECT * FROM converge_internal.stat_get_nodes()),
         latest AS (
@@ -19292,12 +21879,6 @@ CREATE VIEW converge_internal.group_ids AS
 COMMENT ON VIEW converge_internal.group_ids IS
     'internal: the converge.group_id that each other member with data has reported';
 
-CREATE FUNCTION converge_internal.sequence_position(sequence oid) RETURNS int8
-    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'sequence_position';
-COMMENT ON FUNCTION converge_internal.sequence_position(oid) IS
-    'internal: the last value of a sequence, or its next one if it was set to that';
-REVOKE ALL ON FUNCTION converge_internal.sequence_position(oid) FROM PUBLIC;
-
 -- Rows of converge.commands that begin with "-- " are notes in their old text form, and no DDL.
 CREATE VIEW converge_internal.ddl_commands AS
     SELECT c.id, c.issued_at FROM converge.commands c WHERE NOT starts_with(c.command, '-- ');
@@ -19309,7 +21890,7 @@ COMMENT ON VIEW converge_internal.ddl_commands IS
 -- "views" lists the populated materialized views.
 CREATE VIEW converge_internal.group_description AS
     WITH relations AS (
-        SELECT c.oid, c.relkind, c.relispopulated, c.relowner,
+        SELECT c.oid, c.relkind, c.relispopulated, c.relfilenode, c.relowner,
             format('%I.%I', n.nspname, c.relname) AS name
         FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
         WHERE n.nspname !~ '^(pg_|converge(_internal)?$|information_schema$)')
@@ -19317,7 +21898,7 @@ CREATE VIEW converge_internal.group_description AS
             WHERE is_local) AS state,
         pg_get_userbyid(d.datdba) AS owner,
         current_setting('converge.replicate_ddl')::bool AS ddl,
-        converge_internal.all_have('witnesses') AS knows_witnesses,
+        true AS knows_witnesses,    -- a newcomer of 1.1.0 demands this key
         (SELECT jsonb_object_agg(name, value) FROM converge_internal.group_settings()) AS settings,
         c.commands,
         md5(c.commands::text || converge_internal.definitions()::text
@@ -19326,7 +21907,8 @@ CREATE VIEW converge_internal.group_description AS
         ARRAY(SELECT name FROM relations JOIN converge.replicated r ON r.relid = oid) AS tables,
         ARRAY(SELECT name FROM relations WHERE relkind = 'm' AND (relispopulated
             -- -2 is CVG_PENDING_POSTPONED
-            OR oid IN (SELECT relid FROM converge.pending_commands WHERE seen = -2))) AS views,
+            OR oid IN (SELECT relid FROM converge.pending_commands WHERE seen = -2)
+            OR (oid, relfilenode) IN (SELECT relid, index_file FROM converge.damage))) AS views,
         (SELECT COALESCE(jsonb_object_agg(name, converge_internal.sequence_position(oid)), '{}')
             FROM relations WHERE relkind = 'S') AS sequences,
         -- the roles that a dump names; pg_shdepend leaves out the bootstrap superuser
@@ -19396,7 +21978,7 @@ CREATE VIEW converge_internal.missed_commands AS
     ORDER BY substring(c.id, '[0-9]{1,18}$')::int8;
 COMMENT ON VIEW converge_internal.missed_commands IS
     'internal: replicated DDL that is newer than the dumped schema, and older than the copied rows';
--- What the dump of a group with terms has besides them; see src/node/catalog/restored_chain.h.
+-- What a dump has for the group that is created from it; see src/node/catalog/restored_chain.h.
 
 CREATE TABLE converge.restored_branches (
     node_name text NOT NULL,
@@ -19438,12 +22020,18 @@ ALTER TABLE converge.restored_common REPLICA IDENTITY FULL;
 COMMENT ON TABLE converge.restored_common IS
     'internal: the tables of a dump that all nodes have, until this database creates a group';
 
+CREATE TABLE converge.restored_guards (table_name text NOT NULL, index_name text NOT NULL);
+ALTER TABLE converge.restored_guards REPLICA IDENTITY FULL;
+COMMENT ON TABLE converge.restored_guards IS
+    'internal: the globally unique indexes of a dump, until this database creates a group';
+
 -- All who may dump must be able to read what the queries below do.
 GRANT SELECT ON converge.restored_branches TO PUBLIC;
 GRANT SELECT ON converge.restored_removals TO PUBLIC;
 GRANT SELECT ON converge.restored_options TO PUBLIC;
 GRANT SELECT ON converge.restored_blocks TO PUBLIC;
 GRANT SELECT ON converge.restored_common TO PUBLIC;
+GRANT SELECT ON converge.restored_guards TO PUBLIC;
 GRANT SELECT ON converge.common_objects TO PUBLIC;
 GRANT SELECT (sequence, step) ON converge.shared_sequences TO PUBLIC;
 GRANT SELECT (node_name, replica_id, forgotten) ON converge.members TO PUBLIC;
@@ -19451,6 +22039,7 @@ GRANT SELECT (node_name, number, total) ON converge.own_numbers TO PUBLIC;
 GRANT SELECT (node_name, number, total) ON converge.roster TO PUBLIC;
 GRANT SELECT (relid, key_index, on_delete, granularity) ON converge.replicated TO PUBLIC;
 GRANT SELECT (relid) ON converge.branch_access TO PUBLIC;
+GRANT SELECT ON converge.replicated_schemas TO PUBLIC;
 
 -- The nodes that were not removed.
 SELECT pg_catalog.pg_extension_config_dump('converge.restored_branches',
@@ -19468,7 +22057,8 @@ SELECT pg_catalog.pg_extension_config_dump('converge.restored_removals',
     'WHERE false UNION SELECT node_name, replica_id FROM converge.members'
     ' JOIN converge.branch_values USING (node_name) WHERE forgotten');
 
--- The tables that are local, or do not have their primary key and the default options.
+-- The tables that do not have their primary key and the default options, and the local ones.  In a
+-- group without terms, those are the excluded tables, and all of a schema that is not replicated.
 SELECT pg_catalog.pg_extension_config_dump('converge.restored_options',
     'WHERE false UNION SELECT n.nspname::text, t.relname::text, k.relname::text, r.on_delete,'
     '   r.granularity'
@@ -19479,8 +22069,11 @@ SELECT pg_catalog.pg_extension_config_dump('converge.restored_options',
     ' WHERE n.nspname !~ ''^(pg_|converge(_internal)?$|information_schema$)'''
     '   AND t.relkind IN (''r'', ''p'') AND t.relpersistence = ''p'' AND NOT t.relispartition'
     '   AND (r.on_delete = 0 AND r.granularity = 0 AND i.indisprimary) IS NOT TRUE'
-    '   AND EXISTS (SELECT FROM converge.branch_values UNION ALL'
-    '     SELECT FROM converge.branch_access)');
+    '   AND (r.relid IS NOT NULL OR EXISTS (SELECT FROM converge.branch_values UNION ALL'
+    '       SELECT FROM converge.branch_access)'
+    '     OR EXISTS (SELECT FROM converge.roster) AND NOT EXISTS (SELECT'
+    '       FROM converge.replicated_schemas s WHERE s.schema = n.oid AND NOT EXISTS (SELECT'
+    '         FROM pg_catalog.unnest(s.exclude) x WHERE t.relname IN (x, pg_catalog.lower(x)))))');
 
 SELECT pg_catalog.pg_extension_config_dump('converge.restored_blocks',
     'WHERE false UNION SELECT n.nspname::text, q.relname::text'
@@ -19497,6 +22090,174 @@ SELECT pg_catalog.pg_extension_config_dump('converge.restored_common',
     '   ON (t.tableoid, t.oid) = (o.classid, o.objid)'
     ' WHERE t.relkind IN (''r'', ''p'') AND t.oid NOT IN (SELECT relid FROM converge.replicated)'
     '   AND EXISTS (SELECT FROM converge.branch_values)');
+
+SELECT pg_catalog.pg_extension_config_dump('converge.restored_guards',
+    'WHERE false UNION SELECT table_name, index_name FROM converge.guards');
+-- The unreviewed losses, quarantined rows and changes that were set aside, in a dump.  All of them
+-- come back as losses.  See src/group/setup/dump_losses.c.
+
+SET LOCAL search_path = pg_catalog, pg_temp;
+
+-- All who may dump must be able to read this table, so it stays empty.  Its columns are those of
+-- converge.loss_log, except that "texts" has the names of columns, whose numbers a restore changes.
+CREATE TABLE converge.dumped_losses (
+    relid converge.relation NOT NULL,
+    kind text NOT NULL,
+    id int8 NOT NULL,           -- tells the rows of one table and kind apart
+    at timestamptz NOT NULL,
+    written_at timestamptz NOT NULL,
+    stamp_here int8 NOT NULL,
+    was_here bool NOT NULL,
+    was_raised bool NOT NULL,
+    key jsonb,
+    column_name text,
+    lost jsonb,
+    kept jsonb,
+    texts text[],
+    lost_by text,
+    strategy text,
+    birth int8 NOT NULL,
+    defined_at int8 NOT NULL,
+    belongs_to jsonb,
+    CONSTRAINT stays_empty CHECK (false)
+);
+ALTER TABLE converge.dumped_losses REPLICA IDENTITY FULL;
+COMMENT ON TABLE converge.dumped_losses IS
+    'internal: passes the losses of a dump on to converge.restored_losses';
+GRANT SELECT ON converge.dumped_losses TO PUBLIC;
+
+CREATE TABLE converge.restored_losses (LIKE converge.dumped_losses);
+CREATE UNIQUE INDEX restored_losses_idx ON converge.restored_losses (relid, kind, id);
+ALTER TABLE converge.restored_losses REPLICA IDENTITY FULL;
+COMMENT ON TABLE converge.restored_losses IS
+    'the losses and quarantined rows of a dump, until their tables are replicated';
+
+CREATE FUNCTION converge_internal.restore_loss() RETURNS trigger
+    LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
+    AS $$
+BEGIN
+    INSERT INTO converge.restored_losses SELECT NEW.* WHERE NEW.relid::oid <> 0
+    ON CONFLICT DO NOTHING;
+    RETURN NULL;
+END
+$$;
+COMMENT ON FUNCTION converge_internal.restore_loss() IS
+    'internal: trigger that keeps a loss of a dump, if its table exists';
+CREATE TRIGGER pass_on BEFORE INSERT ON converge.dumped_losses
+    FOR EACH ROW EXECUTE FUNCTION converge_internal.restore_loss();
+ALTER TABLE converge.dumped_losses ENABLE ALWAYS TRIGGER pass_on;
+
+CREATE FUNCTION converge_internal.renamed_texts(relid oid, texts text[], to_names bool)
+    RETURNS text[]
+    LANGUAGE sql STABLE STRICT SET search_path TO pg_catalog, pg_temp
+    AS $$
+    SELECT array_agg(p.item ORDER BY i, p.place)
+    FROM generate_series(1, cardinality($2), 2) i
+        JOIN pg_attribute a ON a.attrelid = $1 AND a.attnum > 0 AND NOT a.attisdropped
+            AND $2[i] = CASE WHEN $3 THEN a.attnum::text ELSE a.attname::text END COLLATE "C",
+        LATERAL (VALUES (1, CASE WHEN $3 THEN a.attname::text COLLATE "default"
+            ELSE a.attnum::text END), (2, $2[i + 1])) p (place, item)
+    $$;
+COMMENT ON FUNCTION converge_internal.renamed_texts(oid, text[], bool) IS
+    'internal: the texts of a lost row with the names of its columns for their numbers, or back';
+
+-- They get no clock, so that nothing which a peer acknowledges covers them.
+CREATE FUNCTION converge_internal.adopt_losses(relid oid) RETURNS void
+    LANGUAGE sql SET search_path TO pg_catalog, pg_temp
+    AS $$
+    INSERT INTO converge.loss_log (at, written_at, stamp_here, relid, numbered_relid, acknowledged,
+        was_here, was_raised, kind, key, column_name, lost, kept, texts, lost_by, strategy, birth,
+        defined_at, belongs_to)
+    SELECT l.at, l.written_at, l.stamp_here, $1, 0, false, l.was_here, l.was_raised, l.kind, l.key,
+        l.column_name, l.lost, l.kept, converge_internal.renamed_texts($1, l.texts, false),
+        l.lost_by, l.strategy, l.birth, l.defined_at, l.belongs_to
+    FROM converge.restored_losses l WHERE l.relid::oid = $1 ORDER BY l.at, l.id
+    $$;
+COMMENT ON FUNCTION converge_internal.adopt_losses(oid) IS
+    'internal: record the restored losses of a table';
+REVOKE ALL ON FUNCTION converge_internal.adopt_losses(oid) FROM PUBLIC;
+
+CREATE FUNCTION converge_internal.described_table(descriptor int8) RETURNS oid
+    LANGUAGE C STABLE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'described_table';
+COMMENT ON FUNCTION converge_internal.described_table(int8) IS
+    'internal: the table of a change that was set aside; 0 if there is none';
+REVOKE ALL ON FUNCTION converge_internal.described_table(int8) FROM PUBLIC;
+
+CREATE FUNCTION converge_internal.quarantined_loss(relid oid, encoded_key bytea,
+    state converge.row_state, image bytea, OUT key jsonb, OUT lost jsonb, OUT texts text[],
+    OUT lost_by text, OUT written_at timestamptz, OUT birth int8, OUT defined_at int8)
+    RETURNS SETOF record
+    LANGUAGE C STABLE STRICT PARALLEL UNSAFE ROWS 1 AS 'MODULE_PATHNAME', 'quarantined_loss';
+COMMENT ON FUNCTION converge_internal.quarantined_loss(oid, bytea, converge.row_state, bytea) IS
+    'internal: a quarantined row as a loss';
+REVOKE ALL ON FUNCTION converge_internal.quarantined_loss(oid, bytea, converge.row_state, bytea)
+    FROM PUBLIC;
+
+CREATE FUNCTION converge_internal.set_aside_loss(relid oid, descriptor int8,
+    descriptor_index int4, change bytea, OUT key jsonb, OUT lost jsonb, OUT texts text[],
+    OUT lost_by text, OUT written_at timestamptz, OUT birth int8, OUT defined_at int8)
+    RETURNS SETOF record
+    LANGUAGE C STABLE STRICT PARALLEL UNSAFE ROWS 1 AS 'MODULE_PATHNAME', 'set_aside_loss';
+COMMENT ON FUNCTION converge_internal.set_aside_loss(oid, int8, int4, bytea) IS
+    'internal: a change that was set aside as a loss';
+REVOKE ALL ON FUNCTION converge_internal.set_aside_loss(oid, int8, int4, bytea) FROM PUBLIC;
+
+-- Only replicated tables count, since converge.erase() reaches no others.
+CREATE FUNCTION converge_internal.tables_with_losses() RETURNS SETOF oid
+    LANGUAGE sql STABLE SET search_path TO pg_catalog, pg_temp
+    AS $$
+    SELECT r.relid FROM converge.replicated r
+    INTERSECT (SELECT l.relid FROM converge.loss_log l WHERE NOT l.acknowledged
+        UNION SELECT q.relid FROM converge.quarantine q
+        UNION SELECT converge_internal.described_table(c.descriptor)
+        FROM (SELECT DISTINCT descriptor FROM converge.change_quarantine) c)
+    $$;
+COMMENT ON FUNCTION converge_internal.tables_with_losses() IS
+    'internal: the tables with unreviewed losses, quarantined rows, or changes that were set aside';
+REVOKE ALL ON FUNCTION converge_internal.tables_with_losses() FROM PUBLIC;
+
+-- An erasure has to wait for the changes of its table that were set aside, so those are left out.
+CREATE FUNCTION converge_internal.open_losses(rows_of oid[], losses_of oid[])
+    RETURNS SETOF converge.dumped_losses
+    LANGUAGE sql STABLE SET search_path TO pg_catalog, pg_temp SET jit TO off
+    AS $$
+    SELECT l.relid::regclass::text::converge.relation, l.kind, l.id, l.at, l.written_at,
+        l.stamp_here, l.was_here, l.was_raised, l.key, l.column_name, l.lost, l.kept,
+        converge_internal.renamed_texts(l.relid, l.texts, true), l.lost_by, l.strategy, l.birth,
+        l.defined_at, l.belongs_to
+    FROM (SELECT relid, kind, id, at, written_at, stamp_here, was_here, was_raised, key,
+            column_name, lost, kept, texts, lost_by, strategy, birth, defined_at, belongs_to
+        FROM converge.loss_log WHERE relid = ANY ($2) AND NOT acknowledged
+        UNION ALL
+        SELECT q.relid, 'quarantined', row_number() OVER (), q.since, x.written_at, 0, false, false,
+            x.key, NULL, x.lost, NULL, x.texts, x.lost_by, NULL, x.birth, x.defined_at, NULL
+        FROM converge.quarantine q,
+            converge_internal.quarantined_loss(q.relid, q.key, q.state, q.image) x
+        WHERE q.relid = ANY ($1)
+        UNION ALL
+        SELECT c.relid, 'set_aside', c.id, c.since, x.written_at, 0, false, false,
+            x.key, NULL, x.lost, NULL, x.texts, x.lost_by, NULL, x.birth, x.defined_at, NULL
+        FROM (SELECT * FROM converge.change_quarantine,
+                    converge_internal.described_table(descriptor) relid
+                WHERE relid = ANY ($1) AND NOT EXISTS (
+                    SELECT FROM converge.pending_erasures e JOIN converge.notes n USING (id)
+                    WHERE e.unfinished AND relid = COALESCE(to_regclass(
+                        quote_ident(n.facts ->> 'schema') || '.'
+                            || quote_ident(n.facts ->> 'table')), relid))
+                OFFSET 0) c,
+            converge_internal.set_aside_loss(c.relid, c.descriptor, c.descriptor_index, c.change) x
+        ) l
+    $$;
+COMMENT ON FUNCTION converge_internal.open_losses(oid[], oid[]) IS
+    'internal: the quarantined rows and changes of some tables, and the losses of some, for a dump';
+REVOKE ALL ON FUNCTION converge_internal.open_losses(oid[], oid[]) FROM PUBLIC;
+
+CREATE FUNCTION converge_internal.losses_to_dump() RETURNS SETOF converge.dumped_losses
+    LANGUAGE C STABLE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'losses_to_dump';
+COMMENT ON FUNCTION converge_internal.losses_to_dump() IS
+    'internal: the losses of the tables whose rows the calling pg_dump includes';
+SELECT pg_catalog.pg_extension_config_dump('converge.dumped_losses',
+    'WHERE false UNION ALL SELECT * FROM converge_internal.losses_to_dump()');
 -- What the findings about converge.auto_join need to know.  auto_join.c has the code.
 
 SET LOCAL search_path = pg_catalog, pg_temp;
@@ -19533,13 +22294,21 @@ CREATE FUNCTION converge_internal.branch_verdicts(OUT branch text, OUT office te
     RETURNS SETOF record
     LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 1 AS 'MODULE_PATHNAME', 'branch_verdicts';
 COMMENT ON FUNCTION converge_internal.branch_verdicts() IS
-    'internal: the links of this node on which a branch is refused, ahead, undeclared or denied';
+    'internal: the links of this node on which a branch is refused, ahead, outdated and so on';
+
+CREATE FUNCTION converge_internal.unfit_values(OUT branch text, OUT value text)
+    RETURNS SETOF record
+    LANGUAGE C STABLE PARALLEL RESTRICTED ROWS 1 AS 'MODULE_PATHNAME', 'unfit_values';
+COMMENT ON FUNCTION converge_internal.unfit_values() IS
+    'internal: the values of branches that no split column can hold';
 
 CREATE VIEW converge.branches AS
     WITH verdicts AS MATERIALIZED (SELECT * FROM converge_internal.branch_verdicts())
     SELECT b.node_name, b.owns,
         CASE WHEN m.forgotten OR n.state = 'left' THEN 'removed'
-            WHEN b.ordered_at > b.followed_at THEN 'reinitializing'
+            WHEN b.ordered_at > b.followed_at
+                OR b.node_name IN (SELECT r.node_name FROM converge.recoveries r)
+                THEN 'reinitializing'
             WHEN b.node_name IN (SELECT branch FROM verdicts WHERE verdict = 'refused')
                 THEN 'refused'
             WHEN b.node_name IN (SELECT branch FROM verdicts WHERE verdict = 'ahead') THEN 'ahead'
@@ -19561,10 +22330,24 @@ GRANT SELECT ON converge.branches TO PUBLIC;
 SET LOCAL search_path = pg_catalog, pg_temp;
 
 CREATE FUNCTION converge.set_branch_access("table" regclass, read text, write text DEFAULT 'none',
-    by name DEFAULT NULL, deletes bool DEFAULT NULL) RETURNS void
+    by name DEFAULT NULL, deletes bool DEFAULT NULL, through text DEFAULT NULL,
+    nulls text DEFAULT NULL, also_read_by name DEFAULT NULL) RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'set_branch_access';
-COMMENT ON FUNCTION converge.set_branch_access(regclass, text, text, name, bool) IS
-    'set which rows of a table the branches may read and write';
+COMMENT ON FUNCTION converge.set_branch_access(regclass, text, text, name, bool, text, text, name)
+    IS 'set which rows of a table the branches may read and write';
+
+CREATE FUNCTION converge_internal.set_access_by_rule("table" regclass, read text,
+    write text DEFAULT 'none', by name DEFAULT NULL, deletes bool DEFAULT NULL,
+    through text DEFAULT NULL, nulls text DEFAULT NULL, also_read_by name DEFAULT NULL) RETURNS void
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'set_access_by_rule';
+COMMENT ON FUNCTION converge_internal.set_access_by_rule(regclass, text, text, name, bool, text,
+    text, name) IS 'internal: set_branch_access() for set_schema_access()';
+
+CREATE FUNCTION converge_internal.restore_label("table" regclass, read text, write text,
+    deletes bool, flags int4) RETURNS void
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'restore_label';
+COMMENT ON FUNCTION converge_internal.restore_label(regclass, text, text, bool, int4) IS
+    'internal: set_branch_access() for a table that a dump has given a label';
 
 CREATE FUNCTION converge.add_branch(name text, owns text[]) RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'add_branch';
@@ -19581,47 +22364,156 @@ REVOKE ALL ON FUNCTION converge.reinitialize_branches(text[], bool, bool) FROM P
 
 CREATE FUNCTION converge.branch_value() RETURNS text
     LANGUAGE C STABLE PARALLEL RESTRICTED AS 'MODULE_PATHNAME', 'branch_value';
-COMMENT ON FUNCTION converge.branch_value() IS 'the one value that this branch owns';
+COMMENT ON FUNCTION converge.branch_value() IS 'the main value of this branch';
 
 CREATE FUNCTION converge_internal.table_access("table" regclass, OUT read text, OUT write text,
-    OUT split_column int2, OUT deletes bool, OUT is_set bool)
+    OUT split_column int2, OUT deletes bool, OUT is_set bool, OUT is_label bool, OUT nulls text,
+    OUT has_reader bool, OUT by_rule bool)
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'table_access';
 COMMENT ON FUNCTION converge_internal.table_access(regclass) IS
     'internal: see the view converge.branch_tables';
 
+CREATE FUNCTION converge_internal.label_arguments("table" regclass, OUT by name, OUT through text,
+    OUT also_read_by name)
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'label_arguments';
+COMMENT ON FUNCTION converge_internal.label_arguments(regclass) IS
+    'internal: see the view converge.branch_tables';
+
+CREATE FUNCTION converge_internal.label_parents("table" regclass)
+    RETURNS TABLE (parent regclass, columns name[], parent_columns name[])
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 2 AS 'MODULE_PATHNAME', 'label_parents';
+COMMENT ON FUNCTION converge_internal.label_parents(regclass) IS
+    'internal: the tables from which the rows of a child take their labels';
+
 CREATE VIEW converge.branch_tables AS
-    SELECT c.oid::regclass AS "table", a.read, a.write, s.attname AS by, a.deletes,
-        a.is_set
+    SELECT c.oid::regclass AS "table", a.read, a.write,
+        CASE WHEN l.through IS NULL THEN coalesce(l.by, s.attname) END AS by, a.deletes, a.is_set,
+        l.through, CASE WHEN l.through IS NULL THEN a.nulls END AS nulls, l.also_read_by, a.by_rule
     FROM converge.replicated r JOIN pg_class c ON c.oid = r.relid
-        CROSS JOIN converge_internal.table_access(c.oid) a
+        CROSS JOIN converge_internal.table_access(c.oid) AS a
+        LEFT JOIN converge_internal.label_arguments(CASE WHEN a.is_label THEN c.oid END) l ON true
         LEFT JOIN pg_attribute s ON s.attrelid = c.oid AND s.attnum = a.split_column
     WHERE c.relnamespace <> 'converge'::regnamespace::oid;
 COMMENT ON VIEW converge.branch_tables IS
     'what branches may read and write in each replicated table';
 GRANT SELECT ON converge.branch_tables TO PUBLIC;
--- A dump gets the function's row in place of the table's; see dumped_horizons.h.
+-- The access for branches of all tables in a schema.
+
+SET LOCAL search_path = pg_catalog, pg_temp;
+
+CREATE FUNCTION converge.set_schema_access(schema name, by name, write text DEFAULT 'none',
+    deletes bool DEFAULT NULL, nulls text DEFAULT NULL, others text DEFAULT NULL,
+    future text DEFAULT 'none', preview bool DEFAULT false)
+    RETURNS TABLE ("table" regclass, read text, write text, source text, reason text, command text)
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'set_schema_access';
+COMMENT ON FUNCTION converge.set_schema_access(name, name, text, bool, text, text, text, bool) IS
+    'set the access for branches of the tables in a schema, and of its future tables';
+-- Recovering a restored office from its branches; see src/group/recovery/course.h.
+
+CREATE FUNCTION converge.recovery_plan(name text, OUT step int4, OUT kind text, OUT "table" text,
+    OUT command text, OUT rows int8, OUT stops bool)
+    RETURNS SETOF record
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'recovery_plan';
+COMMENT ON FUNCTION converge.recovery_plan(text) IS
+    'list what a restored office would take from a branch';
+REVOKE ALL ON FUNCTION converge.recovery_plan(text) FROM PUBLIC;
+
+CREATE FUNCTION converge.recover_from(VARIADIC names text[]) RETURNS void
+    LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'recover_from';
+COMMENT ON FUNCTION converge.recover_from(text[]) IS
+    'take the lost migrations, terms and rows of a restored office from branches that you trust';
+REVOKE ALL ON FUNCTION converge.recover_from(text[]) FROM PUBLIC;
+-- The parts of an offer that are rows of our tables; see src/group/branch/offer.h.
+
+SET LOCAL search_path = pg_catalog, pg_temp;
+
+CREATE FUNCTION converge_internal.offered_rows(ids jsonb) RETURNS jsonb
+    LANGUAGE sql STABLE PARALLEL RESTRICTED SET search_path TO pg_catalog, pg_temp
+AS $$
+    WITH unseen (id) AS (SELECT jsonb_array_elements_text(ids))
+    SELECT jsonb_build_object(
+        'items', ARRAY(
+            SELECT to_jsonb(c) FROM (SELECT id, command, role, settings, issued_at
+                FROM converge.commands JOIN unseen USING (id)) c
+            UNION ALL SELECT to_jsonb(n) FROM (SELECT id, kind, facts
+                FROM converge.notes JOIN unseen USING (id)) n),
+        'values', ARRAY(SELECT v FROM (SELECT node_name, owns, declared_at
+            FROM converge.branch_values) v),
+        'removed', ARRAY(SELECT m FROM (SELECT node_name, replica_id
+            FROM converge.members WHERE forgotten) m),
+        'offsets', ARRAY(SELECT r FROM (SELECT node_name, number, total
+            FROM converge_internal.roster_now WHERE number IS NOT NULL) r),
+        'marks', ARRAY(SELECT m FROM (SELECT sequence, replica_id, stamp, kind, share, first, last
+            FROM converge.sequence_marks
+            WHERE sequence <> '' AND split_part(replica_id, '~', 1)
+                NOT IN (SELECT node_name FROM converge.branch_values)) m))
+$$;
+COMMENT ON FUNCTION converge_internal.offered_rows(jsonb) IS
+    'internal: the commands and notes with these ids, and what else a restored office may lack';
+REVOKE ALL ON FUNCTION converge_internal.offered_rows(jsonb) FROM PUBLIC;
+-- A dump gets the query's row in place of the table's; see dumped_horizons.h.
 CREATE TABLE converge.dumped_horizons (
-    horizons converge.vclock,   -- null if the dump may lack rows
-    filled text[] NOT NULL,     -- the tables and partitions with terms that may have had rows
-    adopted bool NOT NULL
+    horizons converge.vclock,   -- only in a dump of 1.1.0
+    filled text[] NOT NULL,     -- likewise: the tables with terms that may have had rows
+    adopted bool NOT NULL,
+    stable converge.vclock,
+    dumped_at int8              -- a timestamp
 );
 ALTER TABLE converge.dumped_horizons REPLICA IDENTITY FULL;
 COMMENT ON TABLE converge.dumped_horizons IS
     'internal: in the restored dump of an office, up to where that had each node''s writes';
 GRANT SELECT ON converge.dumped_horizons TO PUBLIC;
 
-CREATE FUNCTION converge_internal.horizons_for_dump() RETURNS converge.vclock
-    LANGUAGE C STABLE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'horizons_for_dump';
-COMMENT ON FUNCTION converge_internal.horizons_for_dump() IS
-    'internal: up to where the tables of an office show each node''s writes, for pg_dump';
+GRANT SELECT (stable) ON converge.node TO PUBLIC;
 SELECT pg_catalog.pg_extension_config_dump('converge.dumped_horizons',
-    'WHERE false UNION ALL SELECT h, ARRAY(SELECT t.oid::pg_catalog.regclass::text'
-    '     FROM pg_catalog.pg_class t WHERE CASE WHEN t.relkind = ''r'''
-    '       AND COALESCE(pg_catalog.pg_partition_root(t.oid), t.oid)'
-    '         IN (SELECT relid FROM converge.branch_access)'
-    '       THEN pg_catalog.pg_relation_size(t.oid) > 0 END), false'
-    ' FROM converge_internal.horizons_for_dump() h'
+    'WHERE false UNION ALL SELECT NULL, ''{}'', false,'
+    '   (SELECT converge.merge(stable) FROM (SELECT stable FROM converge.node'
+    '     UNION ALL SELECT COALESCE(stable, horizons) FROM converge.dumped_horizons) s),'
+    '   (1e6 * EXTRACT(epoch FROM pg_catalog.now() - ''2000-01-01 00:00+00''))::int8'
     ' WHERE EXISTS (SELECT FROM converge.branch_values)');
+-- The tombstones in the dump of a chain; see dump_tombstones.c.
+
+SET LOCAL search_path = pg_catalog, pg_temp;
+
+-- All who may dump must be able to read this table, so it stays empty.
+CREATE TABLE converge.dumped_tombstones (
+    relid converge.relation NOT NULL,
+    key bytea NOT NULL,
+    state converge.row_state NOT NULL,
+    CONSTRAINT stays_empty CHECK (false)
+);
+ALTER TABLE converge.dumped_tombstones REPLICA IDENTITY FULL;
+COMMENT ON TABLE converge.dumped_tombstones IS
+    'internal: passes the tombstones of a dump on to converge.restored_tombstones';
+GRANT SELECT ON converge.dumped_tombstones TO PUBLIC;
+
+CREATE TABLE converge.restored_tombstones (LIKE converge.dumped_tombstones);
+ALTER TABLE converge.restored_tombstones REPLICA IDENTITY FULL;
+COMMENT ON TABLE converge.restored_tombstones IS
+    'internal: the tombstones of a dump, until this database creates a group';
+
+CREATE FUNCTION converge_internal.restore_tombstone() RETURNS trigger
+    LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
+    AS $$
+BEGIN
+    INSERT INTO converge.restored_tombstones SELECT NEW.* WHERE NEW.relid::oid <> 0;
+    RETURN NULL;
+END
+$$;
+COMMENT ON FUNCTION converge_internal.restore_tombstone() IS
+    'internal: trigger that keeps a tombstone of a dump, if its table exists';
+CREATE TRIGGER pass_on BEFORE INSERT ON converge.dumped_tombstones
+    FOR EACH ROW EXECUTE FUNCTION converge_internal.restore_tombstone();
+ALTER TABLE converge.dumped_tombstones ENABLE ALWAYS TRIGGER pass_on;
+
+CREATE FUNCTION converge_internal.tombstones_to_dump(OUT relid oid, OUT key bytea,
+    OUT state converge.row_state) RETURNS SETOF record
+    LANGUAGE C STABLE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'tombstones_to_dump';
+COMMENT ON FUNCTION converge_internal.tombstones_to_dump() IS
+    'internal: the tombstones of the tables whose rows the calling pg_dump includes';
+SELECT pg_catalog.pg_extension_config_dump('converge.dumped_tombstones',
+    'WHERE false UNION ALL SELECT relid::pg_catalog.regclass::text::converge.relation, key, state'
+    ' FROM converge_internal.tombstones_to_dump()');
 -- The sequence offsets of the nodes (id_share in SQL), for the findings in findings/ids.sql.
 -- With offset 3 of 16 ("number" and "total"), the sequences of a node generate 3, 19, 35, and so
 -- on.
@@ -19743,6 +22635,12 @@ CREATE FUNCTION converge.preview_unite("table" regclass, key jsonb, columns text
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'preview_unite';
 COMMENT ON FUNCTION converge.preview_unite(regclass, jsonb, text[]) IS
     'list the rows that converge.unite() would change';
+
+CREATE FUNCTION converge.count_once("table" regclass, key jsonb DEFAULT '{}') RETURNS bigint
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'count_once';
+COMMENT ON FUNCTION converge.count_once(regclass, jsonb) IS
+    'take back the initial counts that concurrent inserts of one key have added to the first, in '
+    'all rows or in those with this key; returns the number of those counts';
 
 -- See write_times.h.
 CREATE TABLE converge.united_times (
@@ -19866,6 +22764,11 @@ COMMENT ON FUNCTION converge_internal.inserted_by(converge.row_state, text, time
     timestamptz) IS
     'internal: whether a node has inserted a row between two times';
 
+CREATE FUNCTION converge_internal.move_tag(state converge.row_state) RETURNS text
+    LANGUAGE C IMMUTABLE STRICT PARALLEL SAFE AS 'MODULE_PATHNAME', 'move_tag';
+COMMENT ON FUNCTION converge_internal.move_tag(converge.row_state) IS
+    'internal: what identifies a row of a split table across changes of its key; null without any';
+
 CREATE FUNCTION converge_internal.replaced_row("row" anyelement, loss int8, unchanged bool)
     RETURNS anyelement
     LANGUAGE C STABLE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'replaced_row';
@@ -19893,7 +22796,8 @@ CREATE VIEW converge_internal.number_losses AS
         l.was_here, l.was_raised, l.kind, l.key, l.column_name, l.lost, l.kept, l.texts, l.lost_by,
         l.clock, l.strategy, l.numbered_key, l.dropped_table
     FROM converge.loss_log l
-    WHERE CASE WHEN l.kind NOT IN ('out_of_range', 'below_zero', 'strategy_changed')
+    WHERE CASE WHEN l.kind NOT IN ('out_of_range', 'below_zero', 'counted_twice',
+                'strategy_changed')
             AND pg_column_size(l.lost) + pg_column_size(l.kept) < 200
         THEN jsonb_typeof(l.lost) = 'number' AND jsonb_typeof(l.kept) = 'number' END;
 COMMENT ON VIEW converge_internal.number_losses IS
@@ -20128,11 +23032,11 @@ CREATE VIEW converge_internal.judged_tables AS
     SELECT c.oid AS relid, c.relname, c.relnamespace, r."table" IS NOT NULL AS replicated,
         CASE WHEN r."table" IS NOT NULL THEN r.key::oid ELSE (
             SELECT i.indexrelid FROM pg_index i
-            WHERE i.indrelid = c.oid AND (i.indisprimary
-                OR i.indisunique AND i.indimmediate AND i.indisvalid AND i.indpred IS NULL
-                    AND i.indnkeyatts = (SELECT count(*) FROM converge_internal.guaranteed_columns a
-                        WHERE a.attrelid = c.oid AND a.attgenerated = ''
-                            AND a.attnum = ANY ((i.indkey::int2[])[0:i.indnkeyatts - 1])))
+            WHERE i.indrelid = c.oid
+                AND i.indisunique AND i.indimmediate AND i.indisvalid AND i.indpred IS NULL
+                AND i.indnkeyatts = (SELECT count(*) FROM converge_internal.guaranteed_columns a
+                    WHERE a.attrelid = c.oid AND a.attgenerated = ''
+                        AND a.attnum = ANY ((i.indkey::int2[])[0:i.indnkeyatts - 1]))
             ORDER BY i.indisprimary DESC, i.indisreplident DESC, i.indnkeyatts, i.indkey::int2[],
                 i.indexrelid
             LIMIT 1) END AS key,
@@ -20251,7 +23155,7 @@ CREATE VIEW converge_internal.judged_triggers AS
     FROM converge_internal.judged_tables j
         JOIN pg_trigger g ON g.tgrelid = j.relid
         JOIN pg_proc p ON p.oid = g.tgfoid
-    WHERE NOT g.tgisinternal AND g.tgname !~ '^(~~|!)converge_';
+    WHERE NOT g.tgisinternal AND g.tgname !~ '^((~~|!)converge_|~branch(_children)?$)';
 COMMENT ON VIEW converge_internal.judged_triggers IS 'internal: the triggers of the application';
 
 -- The columns in which the application keeps its next id, as Zabbix and JPA's table generators do.
@@ -20401,7 +23305,7 @@ CREATE VIEW converge_internal.row_advice AS
                         || '(?:as\s+\w+\s*|into\s+[\w."]+\s*)?from\s+((?:"[^"]+"|[\w.$])+)', 'gi') m)) q
     UNION ALL SELECT 'large_object_column'::text AS code, severity::int4 AS severity, relid::oid AS relid, column_name::text COLLATE "default" AS column_name, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
         SELECT 0 AS severity, c.relid, c.name AS column_name,
-            'column refers to large objects, which are not replicated' AS finding,
+            'column may refer to large objects, and writes that store one in it are refused' AS finding,
             NULL AS detail,
             concat('Check whether the values are OIDs of large objects. If so, convert the column to bytea '
                     || 'on every node, while the table is not replicated.',
@@ -20443,6 +23347,58 @@ CREATE VIEW converge_internal.current_advice AS
         WHERE c.base_type = to_regtype('converge.vclock') AND c.replicated AND NOT c.in_key
             AND NOT c.is_grouped AND NOT EXISTS (SELECT FROM converge.strategies s
                 WHERE s."table" = c.relid AND s.column_name::text = c.name)) q
+    UNION ALL SELECT 'compares_history'::text AS code, severity::int4 AS severity, relid::oid AS relid, column_name::text COLLATE "default" AS column_name, finding::text COLLATE "default" AS finding, detail::text COLLATE "default" AS detail, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
+        SELECT 2 AS severity, COALESCE(i.indrelid, c.oid) AS relid, NULL AS column_name,
+            'object sorts or compares by the history of values, as releases before 2.0.0 did' AS finding,
+            CASE WHEN c.oid IS NULL THEN pg_describe_object(o.classid, o.objid, 0)
+                ELSE pg_describe_object(c.tableoid, c.oid, 0) END AS detail,
+            'Create it again when all nodes are upgraded. Until then, such a view tells equal values '
+                || 'apart, and such an index is not used for = and ORDER BY. A unique constraint allows '
+                || 'equal values meanwhile, but a dump that has any cannot restore it.' AS hint,
+            CASE WHEN c.relkind = 'v' AND r.rulename = '_RETURN' THEN
+                    format('CREATE OR REPLACE VIEW %s%s AS%s', c.oid::regclass,
+                        ' WITH (' || array_to_string(c.reloptions, ', ') || ')',
+                        regexp_replace(regexp_replace(pg_get_viewdef(c.oid),
+                                ' USING (OPERATOR\(converge\.\*<\)|\*<)', '', 'g'),
+                            ' USING (OPERATOR\(converge\.\*>\)|\*>)', ' DESC', 'g'))
+                WHEN NOT i.indisunique AND NOT i.indisexclusion AND c.relkind = 'i' THEN
+                    format('DROP INDEX %s; %s;', c.oid::regclass,
+                        regexp_replace(pg_get_indexdef(c.oid), ' (converge\.)?(' || o.classes || ')\M', '',
+                            'g'))
+                END AS command
+        FROM (SELECT d.classid, d.objid, string_agg(DISTINCT k.opcname, '|') AS classes
+                FROM pg_opclass k
+                    JOIN pg_namespace n ON n.oid = k.opcnamespace AND n.nspname = 'converge'
+                    JOIN pg_type t ON t.oid = k.opcintype AND k.opcname = t.typname || '_ops',
+                    LATERAL (SELECT k.tableoid, k.oid UNION ALL SELECT p.tableoid, p.oid FROM pg_operator p
+                        WHERE p.oprname IN ('*<', '*>') AND p.oprleft = t.oid) used (classid, objid)
+                    JOIN pg_depend d ON (d.refclassid, d.refobjid) = (used.classid, used.objid)
+                WHERE NOT k.opcdefault AND d.deptype = 'n' AND d.classid <> 'pg_amop'::regclass
+                GROUP BY d.classid, d.objid
+                UNION
+                SELECT w.tableoid, w.oid, 'row_state_ops'
+                FROM pg_depend d JOIN pg_rewrite w ON (w.tableoid, w.oid) = (d.classid, d.objid)
+                WHERE d.refclassid = 'pg_operator'::regclass
+                    AND d.refobjid IN (SELECT p.oid FROM pg_operator p
+                        WHERE p.oprcode::oid = to_regproc('converge.row_state_value_eq')::oid)
+                    AND w.ev_action::text ~ ':isNatural true') o
+            LEFT JOIN pg_rewrite r ON (r.tableoid, r.oid) = (o.classid, o.objid)
+            LEFT JOIN pg_class c
+                ON c.oid = CASE WHEN o.classid = 'pg_class'::regclass THEN o.objid ELSE r.ev_class END
+            LEFT JOIN pg_index i ON i.indexrelid = c.oid
+        WHERE c.relispartition IS NOT TRUE) q
+    UNION ALL SELECT 'former_state_function'::text AS code, severity::int4 AS severity, relid::oid AS relid, column_name::text COLLATE "default" AS column_name, finding::text COLLATE "default" AS finding, detail::text COLLATE "default" AS detail, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
+        SELECT 1 AS severity, w.ev_class AS relid, NULL AS column_name,
+            'view calls converge.state() as it was before release 2.0.0' AS finding,
+            pg_describe_object('pg_class'::regclass, w.ev_class, 0) AS detail,
+            'It works as before. But if it sorts by the state, or groups by it and other columns, it '
+                || 'ignores the state once it is restored from a dump. Drop it and create it again when '
+                || 'all nodes are upgraded.' AS hint,
+            NULL AS command
+        FROM pg_rewrite w
+        WHERE (w.tableoid, w.oid) IN (SELECT d.classid, d.objid FROM pg_depend d
+            WHERE d.refclassid = 'pg_proc'::regclass
+                AND d.refobjid = to_regprocedure('converge_internal.state(anyelement)'))) q
     UNION ALL SELECT 'unique_constraint'::text AS code, severity::int4 AS severity, relid::oid AS relid, column_name::text COLLATE "default" AS column_name, finding::text COLLATE "default" AS finding, detail::text COLLATE "default" AS detail, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
         SELECT 2 AS severity, i.relid, i.names AS column_name,
             'two nodes can write the same unique value, and the later row is quarantined' AS finding,
@@ -20541,6 +23497,10 @@ CREATE VIEW converge_internal.current_advice AS
             NULL AS detail,
             CASE WHEN EXISTS (SELECT FROM converge.own_numbers)
                 THEN 'Once the table is replicated, each node generates different values.'
+                WHEN c.in_key AND c.relid IN (SELECT j.relid FROM converge_internal.judged_tables j
+                        WHERE NOT j.replicated)
+                    THEN 'A manually configured node with peers refuses such a key. Give each node a '
+                        || 'sequence offset first, with converge.own_sequences().'
                 ELSE 'Rows with equal keys are merged. converge.create_group() gives each node a '
                     || 'sequence offset; for manually configured nodes, converge.check() prints the '
                     || 'command.'
@@ -20600,16 +23560,6 @@ CREATE VIEW converge_internal.current_advice AS
                 JOIN pg_index i ON i.indrelid = s.relid AND i.indkey[0] = s.attnum)
             AND NOT EXISTS (SELECT FROM pg_index i
                 WHERE i.indrelid = j.relid AND i.indisunique AND i.indexrelid <> j.key)) q
-    UNION ALL SELECT 'deferrable_key'::text AS code, severity::int4 AS severity, relid::oid AS relid, column_name::text COLLATE "default" AS column_name, finding::text COLLATE "default" AS finding, detail::text COLLATE "default" AS detail, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
-        SELECT 0 AS severity, j.relid, NULL AS column_name,
-            'table cannot be replicated because its primary key is deferrable' AS finding,
-            NULL AS detail,
-            'Make the key NOT DEFERRABLE, or keep the table local.' AS hint,
-            format('ALTER TABLE %s DROP CONSTRAINT %2$I, ADD CONSTRAINT %2$I %3$s;', j."table", k.conname,
-                regexp_replace(pg_get_constraintdef(k.oid), ' DEFERRABLE( INITIALLY DEFERRED)?$', ''))
-                AS command
-        FROM converge_internal.judged_tables j JOIN pg_constraint k ON k.conrelid = j.relid
-        WHERE k.contype = 'p' AND k.condeferrable AND NOT j.replicated) q
     UNION ALL SELECT 'table_refused'::text AS code, severity::int4 AS severity, relid::oid AS relid, column_name::text COLLATE "default" AS column_name, finding::text COLLATE "default" AS finding, detail::text COLLATE "default" AS detail, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
         SELECT 0 AS severity, r.relid, NULL AS column_name,
             'table cannot be replicated' AS finding,
@@ -20617,23 +23567,22 @@ CREATE VIEW converge_internal.current_advice AS
             translate(concat_ws(' ', NULLIF(r.hint, ''), 'Change the table, or keep it local.'),
                 E'\r\n', '  ') AS hint,
             NULL AS command
-        FROM converge_internal.refused_tables r
-        WHERE NOT EXISTS (SELECT FROM pg_constraint k
-            WHERE k.conrelid = r.relid AND k.contype = 'p' AND k.condeferrable)) q
+        FROM converge_internal.refused_tables r) q
     UNION ALL SELECT 'no_key'::text AS code, severity::int4 AS severity, relid::oid AS relid, column_name::text COLLATE "default" AS column_name, finding::text COLLATE "default" AS finding, detail::text COLLATE "default" AS detail, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
         SELECT 1 AS severity, j.relid, NULL AS column_name,
-            'table has no key, so it needs a column "_converge", which SELECT * shows' AS finding,
+            'table has no key, so it needs a column "_converge", which queries of all columns show'
+                AS finding,
             NULL AS detail,
-            'The column also changes the results of DISTINCT *, EXCEPT and NATURAL JOIN. '
-                || 'Give the table a primary key on every node.' AS hint,
+            'Give the table a key on every node.' AS hint,
             CASE WHEN j.relkind = 'r' THEN
-                format('ALTER TABLE %s ADD COLUMN %I uuid PRIMARY KEY DEFAULT gen_random_uuid();',
+                format('ALTER TABLE %s ADD COLUMN %I uuid %s DEFAULT gen_random_uuid();',
                     j."table", (SELECT n FROM unnest('{id,row_id,row_key,row_uuid}'::name[]) n
                         WHERE n NOT IN (SELECT a.attname FROM pg_attribute a WHERE a.attrelid = j.relid)
-                        UNION ALL SELECT 'converge_row_id' LIMIT 1)) END AS command
+                        UNION ALL SELECT 'converge_row_id' LIMIT 1),
+                    CASE WHEN EXISTS (SELECT FROM pg_index i WHERE i.indrelid = j.relid AND i.indisprimary)
+                        THEN 'NOT NULL UNIQUE' ELSE 'PRIMARY KEY' END) END AS command
         FROM converge_internal.judged_tables j
-        WHERE j.key IS NULL
-            AND NOT EXISTS (SELECT FROM pg_index i WHERE i.indrelid = j.relid AND i.indisprimary)) q
+        WHERE j.key IS NULL) q
     UNION ALL SELECT 'inheritance'::text AS code, severity::int4 AS severity, relid::oid AS relid, column_name::text COLLATE "default" AS column_name, finding::text COLLATE "default" AS finding, detail::text COLLATE "default" AS detail, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
         SELECT 2 AS severity, j.relid, NULL AS column_name,
             'table has inheritance children, which are not replicated with it' AS finding,
@@ -20644,6 +23593,32 @@ CREATE VIEW converge_internal.current_advice AS
         FROM converge_internal.judged_tables j JOIN pg_inherits i ON i.inhparent = j.relid
         WHERE j.relkind = 'r' AND j.is_meant
             AND NOT EXISTS (SELECT FROM converge.tables c WHERE c."table" = i.inhrelid)
+        GROUP BY j.relid) q
+    UNION ALL SELECT 'superusers_objects'::text AS code, severity::int4 AS severity, relid::oid AS relid, column_name::text COLLATE "default" AS column_name, finding::text COLLATE "default" AS finding, detail::text COLLATE "default" AS detail, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
+        SELECT 2 AS severity, j.relid, NULL AS column_name,
+            'a superuser owns objects that use the table, so commands that change them are refused'
+                AS finding,
+            string_agg(DISTINCT o.name, ', ' ORDER BY o.name) AS detail,
+            'Give them to an ordinary role, or turn on converge.accept_superuser_ddl on every node.'
+                AS hint,
+            NULL AS command
+        FROM converge_internal.judged_tables j JOIN (
+                SELECT d.refobjid, v.relowner, pg_describe_object(v.tableoid, v.oid, 0)
+                FROM pg_depend d JOIN pg_rewrite w ON d.classid = w.tableoid AND d.objid = w.oid
+                    JOIN pg_class v ON v.oid = w.ev_class AND v.oid <> d.refobjid
+                WHERE d.refclassid = 'pg_class'::regclass AND d.refobjid >= 16384
+            UNION ALL
+                SELECT c.oid, p.proowner, pg_describe_object(p.tableoid, p.oid, 0)
+                FROM pg_proc p CROSS JOIN LATERAL
+                        regexp_split_to_table(lower(coalesce(pg_get_function_sqlbody(p.oid), p.prosrc)),
+                            '[^\w$]+') word
+                    JOIN pg_class c ON lower(c.relname) = word
+                WHERE p.oid >= 16384 AND NOT EXISTS (SELECT FROM pg_depend d
+                    WHERE d.classid = p.tableoid AND d.objid = p.oid AND d.deptype = 'e')
+            ) o (relid, owner, name) ON o.relid = j.relid
+            JOIN pg_roles r ON r.oid = o.owner AND r.rolsuper
+        WHERE j.replicated AND current_setting('converge.replicate_ddl', true) = 'on'
+            AND current_setting('converge.accept_superuser_ddl', true) = 'off'
         GROUP BY j.relid) q
     UNION ALL SELECT 'two_phase_commit'::text AS code, severity::int4 AS severity, relid::oid AS relid, column_name::text COLLATE "default" AS column_name, finding::text COLLATE "default" AS finding, detail::text COLLATE "default" AS detail, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
         SELECT 1 AS severity, NULL::oid AS relid, NULL AS column_name,
@@ -20906,7 +23881,7 @@ CREATE VIEW converge_internal.current_advice AS
                         || '(?:as\s+\w+\s*|into\s+[\w."]+\s*)?from\s+((?:"[^"]+"|[\w.$])+)', 'gi') m)) q
     UNION ALL SELECT 'large_object_column'::text AS code, severity::int4 AS severity, relid::oid AS relid, column_name::text COLLATE "default" AS column_name, finding::text COLLATE "default" AS finding, detail::text COLLATE "default" AS detail, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
         SELECT 0 AS severity, c.relid, c.name AS column_name,
-            'column refers to large objects, which are not replicated' AS finding,
+            'column may refer to large objects, and writes that store one in it are refused' AS finding,
             NULL AS detail,
             concat('Check whether the values are OIDs of large objects. If so, convert the column to bytea '
                     || 'on every node, while the table is not replicated.',
@@ -21009,11 +23984,12 @@ CREATE FUNCTION converge.advice_details(code text)
         'advisory_locks'
         , 'bounded_counter'
         , 'checked_merge'
-        , 'deferrable_key'
+        , 'compares_history'
         , 'derived_by_trigger'
         , 'exclusion_constraint'
         , 'few_ids_per_node'
         , 'foreign_key'
+        , 'former_state_function'
         , 'id_from_id_table'
         , 'id_from_local_state'
         , 'id_table'
@@ -21033,6 +24009,7 @@ CREATE FUNCTION converge.advice_details(code text)
         , 'statement_trigger'
         , 'statements_unknown'
         , 'superuser_owner'
+        , 'superusers_objects'
         , 'table_refused'
         , 'two_phase_commit'
         , 'unique_constraint'
@@ -21104,7 +24081,13 @@ CREATE VIEW converge.help AS
         (39, 'repair', 'orphans', 'rows whose parent was deleted on another node'),
         (40, 'repair', 'repair', 'make a table equal to a peer''s'),
         (41, 'migrations', 'commands', 'the replicated DDL'),
-        (42, 'migrations', 'migration_locks', 'the locks that migrations hold and wait for'))
+        (42, 'migrations', 'migration_locks', 'the locks that migrations hold and wait for'),
+        (43, 'branches', 'add_branch', 'declare a node that holds only its own rows'),
+        (44, 'branches', 'set_schema_access', 'choose what branches read and write in a schema'),
+        (45, 'branches', 'set_branch_access', 'choose what branches read and write in a table'),
+        (46, 'branches', 'branches', 'the branches, their values and their states'),
+        (47, 'branches', 'branch_tables', 'the access that branches have to each table'),
+        (48, 'branches', 'recover_from', 'bring a restored office''s data back from branches'))
     SELECT l.topic, (l.name || CASE WHEN EXISTS (SELECT FROM pg_proc p
             WHERE p.proname = l.name AND p.pronamespace = 'converge'::regnamespace)
         AND l.what !~ '^setting' THEN '()' ELSE '' END) COLLATE "C" AS name,
@@ -21349,7 +24332,7 @@ CREATE FUNCTION converge_internal.note_shard_place(conninfo text, place int4) RE
 DECLARE
     node text := current_setting('converge.node_name');
 BEGIN
-    IF place BETWEEN 1 AND 255 AND converge_internal.all_have('shard_hosts')
+    IF place BETWEEN 1 AND 255
         AND converge_internal.manages_shards(SESSION_USER)
         AND EXISTS (SELECT FROM converge.shards s
             WHERE s.is_local AND s.conninfo = note_shard_place.conninfo)
@@ -21401,14 +24384,11 @@ END $$;
 COMMENT ON FUNCTION converge_internal.shard_query(text, text) IS
     'internal: run statements on a link, and return the one column of the last';
 
+-- Nothing calls this any more, but dumps may have privileges on it.
 CREATE FUNCTION converge_internal.shard_has_function(link text, name text) RETURNS bool
-    LANGUAGE sql STRICT SET search_path TO pg_catalog, pg_temp
-    AS $$
-    SELECT (converge_internal.shard_query(link,
-        format('SELECT to_regproc(%L) IS NOT NULL', 'converge_internal.' || name)))[1]::bool
-    $$;
+    LANGUAGE sql STRICT SET search_path TO pg_catalog, pg_temp AS 'SELECT true';
 COMMENT ON FUNCTION converge_internal.shard_has_function(text, text) IS
-    'internal: whether the node of a link has an internal function';
+    'internal: no longer in use';
 
 CREATE FUNCTION converge_internal.shard_links(shards int4[] DEFAULT NULL) RETURNS text[]
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
@@ -21437,14 +24417,11 @@ CREATE FUNCTION converge_internal.shard_link(shard int4, version int8 DEFAULT 0)
 COMMENT ON FUNCTION converge_internal.shard_link(int4, int8) IS
     'internal: the first link to a node of a shard that has this version of the map, or null';
 
--- In a shard of 0.6.0, any node takes routers.
 CREATE FUNCTION converge_internal.shard_host_link(shard int4) RETURNS text
     LANGUAGE sql SET search_path TO pg_catalog, pg_temp
     AS $$
     SELECT link FROM unnest(converge_internal.shard_links(ARRAY[shard])) link
-    WHERE CASE WHEN converge_internal.shard_has_function(link, 'note_shard_place') THEN
-        (converge_internal.shard_query(link, 'SELECT converge.is_shard_host()'))[1]::bool
-        ELSE true END
+    WHERE (converge_internal.shard_query(link, 'SELECT converge.is_shard_host()'))[1]::bool
     LIMIT 1
     $$;
 COMMENT ON FUNCTION converge_internal.shard_host_link(int4) IS
@@ -21552,6 +24529,11 @@ BEGIN
             RETURN NEXT;
             CONTINUE;
         END;
+        PERFORM converge_internal.check_version(answer[1], answer[2])
+        FROM converge_internal.shard_query(link,
+            'SELECT pg_catalog.unnest(ARRAY[pg_catalog.current_setting(''converge.node_name''), '
+            'extversion]) FROM pg_catalog.pg_extension '
+            'WHERE extname OPERATOR(pg_catalog.=) ''pg_converge''') answer;
         node := (converge_internal.shard_query(link,
             format('SET search_path = pg_catalog, pg_temp; '
             'SELECT converge_internal.prepare_shard_session(%s, %L, %s)', shard, name,
@@ -21608,7 +24590,6 @@ CREATE FUNCTION converge_internal.shard_note_places(map converge.shard_map) RETU
         split_part(link, ':', 3))))
     FROM unnest(converge_internal.shard_numbers(map)) s,
         unnest(converge_internal.shard_links(ARRAY[s])) link
-    WHERE converge_internal.shard_has_function(link, 'note_shard_place')
     $$;
 COMMENT ON FUNCTION converge_internal.shard_note_places(converge.shard_map) IS
     'internal: tell each linked node which of the hosts of its shard it is';
@@ -22323,9 +25304,6 @@ BEGIN
     PERFORM converge_internal.shard_write(writer,
         settings || 'SET LOCAL session_replication_role = replica; ' || command, everywhere);
 EXCEPTION WHEN check_violation THEN
-    IF NOT converge_internal.shard_has_function(writer, 'write_past_checks') THEN
-        RAISE;
-    END IF;
     PERFORM converge_internal.shard_write(writer,
         settings || format('SELECT converge_internal.write_past_checks(%L)', command), everywhere);
 END $$;
@@ -22509,12 +25487,11 @@ BEGIN
             HINT = 'Call converge.create_router() on that node.';
     END IF;
     SELECT node INTO problem FROM unnest(converge_internal.shard_links()) link,
-        unnest(CASE WHEN converge_internal.shard_has_function(link, 'router_changes') THEN
-            converge_internal.shard_query(link, format(
-                'SELECT current_setting(''converge.node_name'') '
-                'FROM converge_internal.router_logins '
-                'HAVING bool_or(shard = %L) AND NOT bool_or(shard = %L)',
-                map.names[map.source], map.names[map.target])) END) node;
+        unnest(converge_internal.shard_query(link, format(
+            'SELECT current_setting(''converge.node_name'') '
+            'FROM converge_internal.router_logins '
+            'HAVING bool_or(shard = %L) AND NOT bool_or(shard = %L)',
+            map.names[map.source], map.names[map.target]))) node;
     IF FOUND THEN
         RAISE object_not_in_prerequisite_state USING
             MESSAGE = format('the router of node "%s" has no login for shard "%s"', problem,
@@ -22974,8 +25951,7 @@ BEGIN
     THEN
         PERFORM converge_internal.shard_query(link,
             format('SELECT converge_internal.note_shard_columns(%L)', heard))
-        FROM unnest(converge_internal.shard_links()) link
-        WHERE converge_internal.shard_has_function(link, 'note_shard_columns');
+        FROM unnest(converge_internal.shard_links()) link;
         PERFORM converge_internal.note_shard_columns(heard);
     END IF;
 END $$;
@@ -23735,8 +26711,7 @@ COMMENT ON FUNCTION converge.reconcile_shards() IS
     'number';
 REVOKE ALL ON FUNCTION converge.reconcile_shards() FROM PUBLIC;
 -- Comparing the shards with each other, through dblink connections ("links", nodes.sql): their
--- tables and sequences here, and their maps in disputes.sql.  A node of 0.6.0 cannot describe its
--- tables, and is left out.
+-- tables and sequences here, and their maps in disputes.sql.
 
 SET LOCAL search_path = pg_catalog, pg_temp;
 
@@ -23769,10 +26744,9 @@ CREATE FUNCTION converge_internal.shard_definitions_of(link text) RETURNS jsonb
     AS $$
     SELECT (converge_internal.shard_query(link,
         'SELECT converge_internal.shard_definitions()'))[1]::jsonb
-    WHERE converge_internal.shard_has_function(link, 'shard_definitions')
     $$;
 COMMENT ON FUNCTION converge_internal.shard_definitions_of(text) IS
-    'internal: converge_internal.shard_definitions() of a link, or null';
+    'internal: converge_internal.shard_definitions() of a link';
 
 -- Defaults and privileges are minor: rows behave as before when they move.
 CREATE FUNCTION converge_internal.shard_differences(one jsonb, other jsonb, OUT name text,
@@ -23865,7 +26839,6 @@ CREATE FUNCTION converge_internal.shard_ids_of(map converge.shard_map, n int4, o
     SELECT COALESCE(jsonb_agg((converge_internal.shard_query(link, format(
         'SELECT converge_internal.shard_last_ids(%s, %L)', n, only_indexed)))[1]::jsonb), '[]')
     FROM unnest(converge_internal.shard_numbers(map)) s, converge_internal.shard_link(s) link
-    WHERE converge_internal.shard_has_function(link, 'shard_last_ids')
     $$;
 COMMENT ON FUNCTION converge_internal.shard_ids_of(converge.shard_map, int4, bool) IS
     'internal: converge_internal.shard_last_ids() of each shard that answers';
@@ -23879,7 +26852,6 @@ CREATE FUNCTION converge_internal.shard_advance_sequences(map converge.shard_map
         'FROM converge_internal.shard_ids_ahead(%L)', ids)))
     FROM converge_internal.shard_ids_of(map, 1, false) ids,
         unnest(converge_internal.shard_links(shards)) link
-    WHERE converge_internal.shard_has_function(link, 'shard_ids_ahead')
     $$;
 COMMENT ON FUNCTION converge_internal.shard_advance_sequences(converge.shard_map, int4[]) IS
     'internal: move the sequences of these shards past the ids that any shard has';
@@ -23976,9 +26948,9 @@ BEGIN
     RETURN QUERY SELECT DISTINCT 'ids', map.names[s], (f::text[])[1], (f::text[])[2], false
     FROM unnest(converge_internal.shard_numbers(map)) s,
         unnest(converge_internal.shard_links(ARRAY[s])) link,
-        unnest(CASE WHEN converge_internal.shard_has_function(link, 'shard_ids_ahead') THEN
-            converge_internal.shard_query(link, format('SELECT ARRAY[sequence, "table"]::text[] '
-                'FROM converge_internal.shard_ids_ahead(%L) WHERE will_recur', ids)) END) f;
+        unnest(converge_internal.shard_query(link, format(
+            'SELECT ARRAY[sequence, "table"]::text[] '
+                'FROM converge_internal.shard_ids_ahead(%L) WHERE will_recur', ids))) f;
 END $$;
 COMMENT ON FUNCTION converge_internal.shard_problems() IS
     'internal: link to all shards, and return what is wrong between them';
@@ -24045,6 +27017,9 @@ COMMENT ON FUNCTION converge_internal.shard_survey(text) IS
 --   hint      like the hint of an error, or NULL; a command in it must end its line
 --   command   SQL that runs on this node as printed, or NULL
 --
+-- At a branch, a hint or command that names a function which needs an office is changed to say so
+-- (node/catalog/branch_users.h).
+--
 -- Planning costs more than running most of them.  So a line "-- needs: TABLE [WHERE ...]" after the
 -- code has the query skipped unless the superuser finds such a row.
 --
@@ -24093,7 +27068,14 @@ CREATE FUNCTION converge_internal.tables_with_orphans(OUT "table" regclass, OUT 
     RETURNS SETOF record
     LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'tables_with_orphans';
 COMMENT ON FUNCTION converge_internal.tables_with_orphans() IS
-    'internal: small replicated tables that have rows without a parent';
+    'internal: replicated tables that have rows without a parent';
+
+CREATE FUNCTION converge_internal.unexamined_keys(OUT "table" regclass, OUT foreign_key name,
+    OUT obstacle text, OUT error_code text, OUT searched_at timestamptz)
+    RETURNS SETOF record
+    LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'unexamined_keys';
+COMMENT ON FUNCTION converge_internal.unexamined_keys() IS
+    'internal: foreign keys of replicated tables that may have orphans which are not reported';
 
 CREATE FUNCTION converge_internal.is_application_table("table" regclass) RETURNS boolean
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'is_application_table';
@@ -24217,31 +27199,55 @@ CREATE VIEW converge_internal.finding_branch_ahead AS
             format('branch %s', v.branch) AS subject,
             format('branch is ahead of node "%s", which sends it no changes', v.office) AS finding,
             format('This ends by itself if another office has the missing changes. If node "%s" has lost '
-                'data, do this there: 1. Repeat the lost migrations, without their writes to rows that '
-                'branches may write, which come back from there. 2. Repeat the lost calls of '
-                'converge.replicate(), make_local(), change_key(), set_table_options(), set_strategy(), '
-                'set_branch_access() and add_branch(). Before replicate(), move the rows that branches '
-                'may write out of the table. 3. Repeat the lost removals of shops, with '
-                'converge.expel_peer(). 4. Call converge.reinitialize_branches(), for all branches.',
-                v.office) AS hint,
+                'data, the call below brings back its migrations, terms and rows, and reinitializes all '
+                'branches. Name all that you trust in it. converge.recovery_plan(%L) shows what it would '
+                'take from this one. Run it there:%sSELECT converge.recover_from(%2$L);',
+                v.office, v.branch, E'\n') AS hint,
             NULL AS command
         FROM converge_internal.branch_verdicts() v
-        WHERE v.verdict = 'ahead') q;
+        WHERE v.verdict = 'ahead' AND NOT EXISTS (SELECT FROM converge.recoveries)) q;
 COMMENT ON VIEW converge_internal.finding_branch_ahead IS 'internal: see converge_internal.finding';
 GRANT SELECT ON converge_internal.finding_branch_ahead TO PUBLIC;
+CREATE VIEW converge_internal.finding_branch_outdated AS
+    SELECT 'branch_outdated'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
+        SELECT 'fail' AS level,
+            format('branch %s', v.branch) AS subject,
+            'branch runs pg_converge 1.1.0, which would discard rows that this node has lost, so it is '
+                || 'not reinitialized' AS finding,
+            'Upgrade the branch. It keeps its rows and takes writes meanwhile, and then follows its '
+                || 'order.' AS hint,
+            NULL AS command
+        FROM converge_internal.branch_verdicts() v
+        WHERE v.verdict = 'outdated') q;
+COMMENT ON VIEW converge_internal.finding_branch_outdated IS 'internal: see converge_internal.finding';
+GRANT SELECT ON converge_internal.finding_branch_outdated TO PUBLIC;
+CREATE VIEW converge_internal.finding_recovery_waiting AS
+    SELECT 'recovery_waiting'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
+        SELECT 'fail' AS level,
+            'recovery from ' || converge_internal.some_of(array_agg(r.node_name ORDER BY r.node_name))
+                AS subject,
+            r.problem AS finding,
+            concat_ws(E'\n', r.remedy, CASE WHEN pg_has_role(session_user, 'pg_read_all_data', 'USAGE')
+                THEN r.details END) AS hint,
+            r.query AS command
+        FROM converge.recoveries r
+        WHERE r.problem IS NOT NULL
+        GROUP BY r.problem, r.remedy, r.query, r.details) q;
+COMMENT ON VIEW converge_internal.finding_recovery_waiting IS 'internal: see converge_internal.finding';
+GRANT SELECT ON converge_internal.finding_recovery_waiting TO PUBLIC;
 CREATE VIEW converge_internal.finding_branch_has_lost_commands AS
     SELECT 'branch_has_lost_commands'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
         SELECT 'fail' AS level,
             format('branch %s', v.branch) AS subject,
             format('branch has run commands that node "%s" lacks, and cannot be reinitialized', v.office)
                 AS finding,
-            format('Repeat the lost migrations on node "%s", and the lost calls of converge.replicate(), '
-                'make_local(), change_key(), set_table_options(), set_branch_access() and add_branch(). '
-                'A table needs the branch''s key and options in any case. If the rest was a mistake, call '
-                'converge.reinitialize_branches(ignore_commands => true) there to collect the branches'' '
-                'rows. If converge.stuck_entries then names a missing column, add it there for now. '
+            format('If you trust the branch, this call on node "%s" takes them back:%sSELECT '
+                'converge.recover_from(%L);%2$sIf one was a mistake, repeat the others there, and call '
+                'converge.reinitialize_branches(ignore_commands => true) to collect the branches'' rows. '
+                'A table needs the branch''s key and options in any case. '
+                'If converge.stuck_entries then names a missing column, add it there for now. '
                 'Rebuild each branch from an empty database, but only when converge.branches there shows '
-                'it as active. ', v.office)
+                'it as active. ', v.office, E'\n', v.branch)
                 || COALESCE('The commands are:' || (SELECT string_agg(E'\n' || COALESCE(c.command, l.id), ''
                         ORDER BY l.n)
                     FROM (SELECT u.id, max(u.n) FROM converge.own_order o,
@@ -24251,21 +27257,24 @@ CREATE VIEW converge_internal.finding_branch_has_lost_commands AS
                     'A superuser sees the commands in converge.check() at the branch.') AS hint,
             NULL AS command
         FROM converge_internal.branch_verdicts() v
-        WHERE v.verdict = 'commands') q;
+        WHERE v.verdict = 'commands' AND NOT EXISTS (SELECT FROM converge.recoveries)) q;
 COMMENT ON VIEW converge_internal.finding_branch_has_lost_commands IS 'internal: see converge_internal.finding';
 GRANT SELECT ON converge_internal.finding_branch_has_lost_commands TO PUBLIC;
 CREATE VIEW converge_internal.finding_branch_rows_without_states AS
     SELECT 'branch_rows_without_states'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
         SELECT 'fail' AS level,
             format('node %s', v.office) AS subject,
-            'tables that branches may write have rows that were restored without their row states, so '
-                || 'the branches cannot be reinitialized' AS finding,
-            'The error of converge.reinitialize_branches() names the tables. Do not delete their rows. '
-                || 'Drop this database, and restore a superuser''s dump of the whole database into a new '
-                || 'one, without creating the extension first. If there is no such dump, or the tables '
-                || 'were local in it, leave their rows out of the restore: the branches hand in theirs. '
-                || 'Insert those that are still missing when all branches are active. If those rows are '
-                || 'new, and no branch has them, pass ignore_states => true instead.' AS hint,
+            format('a table has rows that were restored without their row states, so %s cannot be '
+                'reinitialized', converge_internal.some_of(array_agg('branch ' || v.branch
+                    ORDER BY v.branch))) AS finding,
+            'The error in converge.stat_peers at such a branch names the table. Do not delete its rows. '
+                || 'Drop the office''s database, and restore a superuser''s dump of the whole database '
+                || 'into a new one, without creating the extension first. If there is no such dump, or '
+                || 'the table was local in it, leave its rows out of the restore: the branches hand in '
+                || 'theirs. Insert those that are still missing when all branches are active. If the '
+                || 'rows are really new, this call at the office merges them with those of the branches:'
+                || format(E'\nSELECT converge.reinitialize_branches(%L, ignore_states => true);',
+                    array_agg(v.branch ORDER BY v.branch)) AS hint,
             NULL AS command
         FROM converge_internal.branch_verdicts() v
         WHERE v.verdict = 'copied'
@@ -24291,19 +27300,38 @@ CREATE VIEW converge_internal.finding_branch_table_unset AS
     SELECT 'branch_table_unset'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
         SELECT 'warn' AS level,
             format('schema %s', c.relnamespace::regnamespace) AS subject,
-            format('branches have no rows of %s, since nobody has set the access',
+            format(CASE t.read WHEN 'none' THEN 'branches have no rows of %s, since nobody has set the '
+                    || 'access' WHEN 'own' THEN 'the rule of the schema would now split %s otherwise'
+                    ELSE 'branches still read all rows of %s, which no rule would open now' END,
                 converge_internal.some_of(array_agg(n.name ORDER BY n.name))) AS finding,
-            'Call converge.set_branch_access() for each table at an office, with read => ''none'' if '
-                || 'branches do not need it.' AS hint,
+            concat('Call converge.set_branch_access() for each table at an office, with read => ''none'' '
+                || 'if branches do not need it. For a whole schema, see converge.set_schema_access().',
+                ' Not placed by the rule for future tables: ' || converge_internal.some_of(
+                    array_agg(n.name || ', because ' || u.reason ORDER BY n.name)
+                        FILTER (WHERE u.reason IS NOT NULL)) || '.') AS hint,
             NULL AS command
-        FROM converge.branch_tables t JOIN pg_class c ON c.oid = t."table",
+        FROM converge.branch_tables t JOIN pg_class c ON c.oid = t."table"
+            LEFT JOIN converge.unplaced_tables u ON u.relid = c.oid,
             converge_internal.qualified(t."table") n (name)
-        WHERE NOT t.is_set AND t.read = 'none'
+        WHERE (NOT t.is_set AND t.read = 'none' OR t.by_rule AND t.read <> 'none' AND u.reason IS NOT NULL)
             AND EXISTS (SELECT FROM converge.branch_values b
                 WHERE b.node_name NOT IN (SELECT m.node_name FROM converge.members m WHERE m.forgotten))
-        GROUP BY c.relnamespace) q;
+        GROUP BY c.relnamespace, t.read) q;
 COMMENT ON VIEW converge_internal.finding_branch_table_unset IS 'internal: see converge_internal.finding';
 GRANT SELECT ON converge_internal.finding_branch_table_unset TO PUBLIC;
+CREATE VIEW converge_internal.finding_branch_value_unfit AS
+    SELECT 'branch_value_unfit'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
+        SELECT 'warn' AS level,
+            format('branch %s', v.branch) AS subject,
+            format('no column by which a table is split can hold %s, so the branch has no such rows',
+                converge_internal.some_of(array_agg(quote_literal(v.value) ORDER BY v.value))) AS finding,
+            'Call converge.add_branch() at an office with the right values, separated by commas.' AS hint,
+            NULL AS command
+        FROM converge_internal.unfit_values() v
+        WHERE v.branch NOT IN (SELECT m.node_name FROM converge.members m WHERE m.forgotten)
+        GROUP BY v.branch) q;
+COMMENT ON VIEW converge_internal.finding_branch_value_unfit IS 'internal: see converge_internal.finding';
+GRANT SELECT ON converge_internal.finding_branch_value_unfit TO PUBLIC;
 CREATE VIEW converge_internal.finding_branch_copying AS
     SELECT 'branch_copying'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
         SELECT 'warn' AS level,
@@ -24337,36 +27365,82 @@ CREATE VIEW converge_internal.finding_branch_differs AS
         GROUP BY d.node_name, d.is_local, c.command) q;
 COMMENT ON VIEW converge_internal.finding_branch_differs IS 'internal: see converge_internal.finding';
 GRANT SELECT ON converge_internal.finding_branch_differs TO PUBLIC;
+CREATE VIEW converge_internal.finding_branch_has_losses AS
+    SELECT 'branch_has_losses'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
+        SELECT 'warn' AS level,
+            format('branch %s', f.node_name) AS subject,
+            concat(converge_internal.counted((f.about -> 'losses')::int8, 'loss is', 'losses are'),
+                ' on record there, and not reviewed', ' (' || (
+                    SELECT converge_internal.some_of(array_agg(r.name ORDER BY r.name))
+                    FROM converge_internal.replicated_names r WHERE f.about -> 'losing' ? r.name) || ')')
+                AS finding,
+            'If this office has the same losses on record, acknowledging them here ends them there too. '
+                || 'Others are only in converge.losses on the branch, where converge.check() says how to '
+                || 'repair them. To list them and mark them as reviewed, run this on the branch, as a '
+                || 'superuser: SELECT * FROM converge.acknowledge();' AS hint,
+            NULL AS command
+        FROM converge.peer_facts f JOIN converge.branch_values b USING (node_name)
+            JOIN converge.stat_get_peers() p ON p.name = f.node_name AND p.state <> 'unlinked'
+        WHERE jsonb_typeof(f.about -> 'losses') = 'number'
+            AND f.node_name NOT IN (SELECT m.node_name FROM converge.members m WHERE m.forgotten)) q;
+COMMENT ON VIEW converge_internal.finding_branch_has_losses IS 'internal: see converge_internal.finding';
+GRANT SELECT ON converge_internal.finding_branch_has_losses TO PUBLIC;
 CREATE VIEW converge_internal.finding_branch_foreign_key AS
     SELECT 'branch_foreign_key'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
         SELECT 'warn' AS level,
-            format('table %s', k.conrelid::regclass) AS subject,
-            format(f.finding, k.conname, k.confrelid::regclass) AS finding,
-            'Let branches read all rows of the other table, or split both tables and include the split '
-                || 'column in the foreign key.' AS hint,
+            format('schema %s', k.connamespace::regnamespace) AS subject,
+            format('%s: %s', f.finding, converge_internal.some_of(
+                array_agg(format('"%s" of table %s', k.conname, k.conrelid::regclass) ORDER BY k.conname)))
+                AS finding,
+            f.hint || COALESCE(' For the first such key, that is: ' || (array_agg(
+                format('ALTER TABLE %s ADD FOREIGN KEY (%I, %s) REFERENCES %s (%I, %s) ON UPDATE CASCADE;',
+                    converge_internal.qualified(k.conrelid), c.by, x.referring,
+                    converge_internal.qualified(k.confrelid), p.by, x.referred) ORDER BY k.conname)
+                FILTER (WHERE x.can_be_paired AND l.lacks_parents AND x.is_on_key))[1], '') AS hint,
             NULL AS command
         FROM pg_constraint k
             JOIN converge.branch_tables c ON c."table" = COALESCE(pg_partition_root(k.conrelid), k.conrelid)
             JOIN converge.branch_tables p
                 ON p."table" = COALESCE(pg_partition_root(k.confrelid), k.confrelid),
-            LATERAL (SELECT COALESCE(bool_or(ca.attname = c.by AND pa.attname = p.by), false) AS is_paired,
+            LATERAL (SELECT string_agg(quote_ident(ca.attname), ', ' ORDER BY u.i) AS referring,
+                    string_agg(quote_ident(pa.attname), ', ' ORDER BY u.i) AS referred,
+                    COALESCE(bool_and(ca.attname <> c.by AND pa.attname <> p.by)
+                        AND c.write = 'own' AND p.read = 'own', false) AS can_be_paired,
                     bool_and(pa.attname IN (SELECT a.attname
                         FROM converge.replicated r
                             JOIN pg_attribute a ON a.attrelid = r.relid AND a.attnum = ANY (r.key_columns)
                         WHERE r.relid = p."table")) AS is_on_key
-                FROM unnest(k.conkey, k.confkey) u (child, parent)
+                FROM unnest(k.conkey, k.confkey) WITH ORDINALITY u (child, parent, i)
                     JOIN pg_attribute ca ON ca.attrelid = k.conrelid AND ca.attnum = u.child
                     JOIN pg_attribute pa ON pa.attrelid = k.confrelid AND pa.attnum = u.parent) x,
-            LATERAL (SELECT 'branches can write rows whose parents they cannot read: foreign key "%s" '
-                    || 'refers to table %s' AS finding
-                WHERE c.write <> 'none' AND p.read <> 'all'
-                    AND NOT (x.is_paired AND p.read = 'own' AND c.write = 'own')
+            LATERAL (SELECT EXISTS (SELECT FROM pg_constraint w
+                    CROSS JOIN unnest(w.conkey, w.confkey) u (child, parent)
+                    JOIN pg_attribute ca ON ca.attrelid = w.conrelid AND ca.attnum = u.child
+                    JOIN pg_attribute pa ON pa.attrelid = w.confrelid AND pa.attnum = u.parent
+                WHERE w.conrelid = k.conrelid AND w.confrelid = k.confrelid AND w.conkey @> k.conkey
+                    AND w.confkey @> k.confkey AND ca.attname = c.by AND pa.attname = p.by)
+                AS is_paired) w,
+            LATERAL (SELECT c.write <> 'none' AND p.read <> 'all'
+                    AND NOT (w.is_paired AND p.read = 'own' AND c.write = 'own') AS lacks_parents,
+                p.write <> 'none' AND (p.deletes OR NOT x.is_on_key) AND c.read <> 'all'
+                    AND NOT (w.is_paired AND c.read = 'own' AND p.write = 'own') AS lacks_children) l,
+            LATERAL (SELECT 'foreign keys between split tables lack the split column, so a row can refer '
+                        || 'to that of another branch' AS finding,
+                    'At an office, add a foreign key that includes the split column. The old key may '
+                        || 'stay beside it; give both the same ON DELETE action.' AS hint
+                WHERE x.can_be_paired AND l.lacks_parents
                 UNION ALL
-                SELECT 'branches cannot read all rows whose parents they can delete or change: foreign '
-                    || 'key "%s" refers to table %s'
-                WHERE p.write <> 'none' AND (p.deletes OR NOT x.is_on_key) AND c.read <> 'all'
-                    AND NOT (x.is_paired AND c.read = 'own' AND p.write = 'own')) f
-        WHERE k.contype = 'f' AND k.conparentid = 0) q;
+                SELECT 'branches can write rows whose parents they cannot read',
+                    'At an office, let branches read all rows of the referenced table. Or split both '
+                        || 'tables with read => ''own'', if need be with "through".'
+                WHERE NOT x.can_be_paired AND l.lacks_parents
+                UNION ALL
+                SELECT 'branches cannot read all rows whose parents they can delete or change',
+                    'At an office, let branches read all rows of the referring table. Or split both '
+                        || 'tables with read => ''own'', if need be with "through".'
+                WHERE NOT (x.can_be_paired AND l.lacks_parents) AND l.lacks_children) f
+        WHERE k.contype = 'f' AND k.conparentid = 0 AND (c.read, p.read) <> ('own', 'own')
+        GROUP BY k.connamespace, f.finding, f.hint) q;
 COMMENT ON VIEW converge_internal.finding_branch_foreign_key IS 'internal: see converge_internal.finding';
 GRANT SELECT ON converge_internal.finding_branch_foreign_key TO PUBLIC;
 CREATE VIEW converge_internal.finding_ddl_failed AS
@@ -24519,9 +27593,11 @@ CREATE VIEW converge_internal.finding_rows_unreadable AS
                 WHEN p.name IS NULL THEN 'It has no peer, so restore it from a backup.'
                 WHEN d.is_metadata THEN 'Its replication metadata cannot be repaired: call '
                     || 'converge.leave_group(), and join again with an empty database.'
+                WHEN b.node_name IS NOT NULL THEN 'Once an office has all that this branch has written, '
+                    || 'replace it by a new branch with an empty database.'
                 ELSE 'Then run this as a superuser, one statement at a time. It gives up what cannot be '
                     || 'read, and copies those rows from a peer. VACUUM FULL locks its table.' END AS hint,
-            CASE WHEN p.name IS NOT NULL AND NOT d.is_metadata THEN concat(
+            CASE WHEN p.name IS NOT NULL AND NOT d.is_metadata AND b.node_name IS NULL THEN concat(
                 E'SET zero_damaged_pages = on;\nVACUUM FULL ' || d.parts
                     || E';\nRESET zero_damaged_pages;\n',
                 format('SELECT converge.refill(%L, %L);', converge_internal.qualified(d.relid), p.name))
@@ -24533,7 +27609,8 @@ CREATE VIEW converge_internal.finding_rows_unreadable AS
                 FROM converge.damage d JOIN pg_class t ON t.oid = d.relid
                     LEFT JOIN pg_class c ON c.relfilenode = d.index_file AND d.index_file <> 0
                 WHERE d.kind = 'unreadable' GROUP BY d.relid) d
-            LEFT JOIN converge_internal.peer_to_compare p ON true) q;
+            LEFT JOIN converge_internal.peer_to_compare p ON true
+            LEFT JOIN (converge.branch_values b JOIN converge.node n USING (node_name)) ON true) q;
 COMMENT ON VIEW converge_internal.finding_rows_unreadable IS 'internal: see converge_internal.finding';
 GRANT SELECT ON converge_internal.finding_rows_unreadable TO PUBLIC;
 CREATE VIEW converge_internal.finding_comparison_failed AS
@@ -24570,6 +27647,18 @@ CREATE VIEW converge_internal.finding_view_refreshed_late AS
         WHERE d.kind = 'late view') q;
 COMMENT ON VIEW converge_internal.finding_view_refreshed_late IS 'internal: see converge_internal.finding';
 GRANT SELECT ON converge_internal.finding_view_refreshed_late TO PUBLIC;
+CREATE VIEW converge_internal.finding_view_not_populated AS
+    SELECT 'view_not_populated'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
+        SELECT 'warn' AS level,
+            format('materialized view %s', d.relid::regclass) AS subject,
+            'its query has failed on this node, so it is not populated here' AS finding,
+            'This command shows the error, or populates the view once the problem is corrected. Begin '
+                || 'with views that read no other. Replication goes on meanwhile.' AS hint,
+            format('REFRESH MATERIALIZED VIEW %s;', converge_internal.qualified(d.relid)) AS command
+        FROM converge.damage d JOIN pg_class v ON (v.oid, v.relfilenode) = (d.relid, d.index_file)
+        WHERE d.kind = 'empty view') q;
+COMMENT ON VIEW converge_internal.finding_view_not_populated IS 'internal: see converge_internal.finding';
+GRANT SELECT ON converge_internal.finding_view_not_populated TO PUBLIC;
 CREATE VIEW converge_internal.finding_database_differs AS
     SELECT 'database_differs'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
         SELECT CASE WHEN d.kind IN ('comment', 'connection limit') OR d.name IN (SELECT s.name
@@ -24637,7 +27726,7 @@ CREATE VIEW converge_internal.finding_function_not_in_path AS
         FROM (SELECT tableoid, oid, conrelid FROM pg_constraint WHERE contype = 'c'
                 UNION ALL SELECT 'pg_class'::regclass, indexrelid, indrelid FROM pg_index
                 UNION ALL SELECT tableoid, oid, tgrelid FROM pg_trigger
-                    WHERE tgenabled IN ('A', 'R') AND tgname !~ '^(~~|!)converge_'
+                    WHERE tgenabled IN ('A', 'R') AND tgname !~ '^((~~|!)converge_|~branch(_children)?$)'
                 UNION ALL SELECT d.tableoid, d.oid, adrelid FROM pg_attrdef d
                     JOIN pg_attribute ON (attrelid, attnum) = (adrelid, adnum) AND attgenerated <> '')
                 u (classid, objid, relid)
@@ -24703,8 +27792,8 @@ CREATE VIEW converge_internal.finding_id_share_outside_range AS
                 CASE WHEN s.is_local THEN 'this node' ELSE 'peer' END, s.number, s.total, r.range)
                 AS finding,
             CASE WHEN s.is_local THEN 'After this command, look for ids that also exist in another group.'
-                ELSE format('Call converge.set_id_share_range(%L) on node "%s". That node needs '
-                    || 'pg_converge 0.6.0 or later.', r.range, s.node_name) END AS hint,
+                ELSE format('Call converge.set_id_share_range(%L) on node "%s".', r.range,
+                    s.node_name) END AS hint,
             CASE WHEN s.is_local THEN format('SELECT converge.set_id_share_range(%L);', r.range) END
                 AS command
         FROM converge_internal.id_shares s,
@@ -24748,7 +27837,7 @@ CREATE VIEW converge_internal.finding_ids_reused AS
                 || 'converge.id_margin.' AS hint,
             NULL AS command
         FROM converge.conflict_log l
-        WHERE l.conflict_type = 'insert_exists'
+        WHERE l.conflict_type = 'insert_exists' AND NOT converge.vclock_le(l.local_clock, l.remote_clock)
             AND l.relid IN (SELECT c.relid FROM converge_internal.sequence_columns c WHERE c.in_key)
             AND NOT EXISTS (SELECT FROM converge_internal.lost_rows r
                 WHERE r.relid = l.relid AND r.key = l.key AND r.acknowledged)
@@ -24827,7 +27916,9 @@ CREATE VIEW converge_internal.finding_key_pending AS
         FROM converge.tables t
         WHERE t.keyless AND EXISTS (SELECT FROM pg_index i
             WHERE i.indrelid = t."table" AND i.indisprimary AND i.indimmediate AND i.indisvalid
-                AND NOT i.indisexclusion)) q;
+                AND NOT i.indisexclusion AND NOT EXISTS (SELECT FROM pg_attribute a
+                    WHERE a.attrelid = i.indrelid AND a.attgenerated <> ''
+                        AND a.attnum = ANY ((i.indkey::int2[])[0:i.indnkeyatts - 1])))) q;
 COMMENT ON VIEW converge_internal.finding_key_pending IS 'internal: see converge_internal.finding';
 GRANT SELECT ON converge_internal.finding_key_pending TO PUBLIC;
 CREATE VIEW converge_internal.finding_key_changing AS
@@ -24839,7 +27930,7 @@ CREATE VIEW converge_internal.finding_key_changing AS
                 THEN 'Start that node, or call converge.forget_peer() if it is permanently lost.'
                 ELSE 'Wait for the migration on that node, or cancel it.' END AS hint,
             NULL AS command
-        FROM (SELECT DISTINCT k.relid FROM converge.key_holds k WHERE k.relid <> 0) h
+        FROM (SELECT DISTINCT k.relid FROM converge.key_holds k WHERE k.relid <> 0 AND k.stamp > 0) h
             JOIN converge.nodes n ON n.node_name = converge_internal.key_holder(h.relid)) q;
 COMMENT ON VIEW converge_internal.finding_key_changing IS 'internal: see converge_internal.finding';
 GRANT SELECT ON converge_internal.finding_key_changing TO PUBLIC;
@@ -25122,7 +28213,9 @@ CREATE VIEW converge_internal.finding_data_lost AS
                         SELECT "table", column_name FROM converge.strategies
                         WHERE strategy IN ('set', 'jsonb_merge', 'list', 'text')) AS is_merged
                 FROM converge.loss_log
-                WHERE NOT acknowledged AND (column_name IS NULL OR kind = 'strategy_changed'
+                WHERE NOT acknowledged AND kind <> 'counted_twice'
+                    AND (kind <> 'unrecovered' OR key IS NOT NULL OR lost_by IS NOT NULL)
+                    AND (column_name IS NULL OR kind = 'strategy_changed'
                     OR (relid, column_name) NOT IN (
                     SELECT relid, column_name FROM converge_internal.raised_numbers
                     WHERE seems_to_count AND NOT has_strategy
@@ -25153,7 +28246,12 @@ CREATE VIEW converge_internal.finding_data_lost AS
                 ('replaced', 'replaced by another insert of the same key',
                     'converge.restore() inserts a lost row again.'),
                 ('deleted', 'deleted while being written',
-                    'converge.restore() inserts a lost row again.'),
+                    'converge.restore() inserts a lost row again. If the row exists again, repeat the '
+                        || 'lost change with UPDATE.'),
+                ('moved', 'whose move to another key has crossed a write, or was lost in a restore',
+                    'Such a row must not be restored, since it would exist twice. converge.choices() at an '
+                        || 'office finds it, and prints the statements that repeat a lost write, or move '
+                        || 'a row after its parent.'),
                 ('revived', 'brought back after a delete',
                     'If a row should have stayed deleted, delete it again.'),
                 ('doubled', 'deleted on two nodes and inserted again, perhaps twice',
@@ -25167,8 +28265,17 @@ CREATE VIEW converge_internal.finding_data_lost AS
                 ('strategy_changed', 'with a value that a new strategy has changed',
                     'A change of strategy lists only its first rows. To get all values back, set the '
                         || 'former strategy again before the rows are updated.'),
-                ('refused', 'that this branch had written, and could no longer send',
-                    'Write such a row again at an office, if it is still wanted.'),
+                ('refused', 'that a branch has written or removed without the right to do so',
+                    'Repeat such a write or repair at an office, if it is still wanted.'),
+                ('unrecovered', 'that a restored office has lost, and that no branch could hand in',
+                    'This may be the last copy of such a row. Write it again at an office.'),
+                ('repaired', 'written at this branch while changes were not captured',
+                    'Repeat such a write, if it is still wanted.'),
+                ('quarantined', 'in quarantine when the dump was taken',
+                    'converge.restore() inserts a lost row again.'),
+                ('set_aside', 'with a change that was set aside when the dump was taken',
+                    'converge.restore() repeats an insert that was set aside. Repeat an update by hand, '
+                        || 'and likewise a delete, for which "lost" is null.'),
                 ('column_dropped', 'with a value for a dropped column',
                     'If you need data of a dropped column or table, copy it from converge.losses.'),
                 ('table_dropped', 'written while the table was dropped',
@@ -25181,6 +28288,41 @@ CREATE VIEW converge_internal.finding_data_lost AS
         GROUP BY l.relid, p.proven, p.lines) q;
 COMMENT ON VIEW converge_internal.finding_data_lost IS 'internal: see converge_internal.finding';
 GRANT SELECT ON converge_internal.finding_data_lost TO PUBLIC;
+CREATE VIEW converge_internal.finding_counted_twice AS
+    SELECT 'counted_twice'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
+        SELECT 'warn' AS level,
+            format('table %s', l.relid::regclass) AS subject,
+            format('several nodes have inserted the same key, and their initial counts were added up: '
+                    || '%s (%s)', converge_internal.counted(count(DISTINCT l.key), 'row', 'rows'),
+                converge_internal.some_of(array_agg(DISTINCT quote_ident(l.column_name)))) AS finding,
+            'This command takes back the counts of all inserts but the first, and keeps later changes. '
+                || 'converge.losses lists those counts. If they should add up, or if the row is gone or '
+                || 'you have corrected it yourself, end this warning with converge.acknowledge() instead. '
+                || 'Correct a row yourself if the command leaves it. '
+                || 'Inserts with ON CONFLICT DO UPDATE add up without a warning.' AS hint,
+            format('SELECT converge.count_once(%L);', converge_internal.qualified(l.relid)) AS command
+        FROM converge.loss_log l
+        WHERE NOT l.acknowledged AND l.kind = 'counted_twice' AND l.relid IN (SELECT c.oid FROM pg_class c)
+        GROUP BY l.relid) q;
+COMMENT ON VIEW converge_internal.finding_counted_twice IS 'internal: see converge_internal.finding';
+GRANT SELECT ON converge_internal.finding_counted_twice TO PUBLIC;
+CREATE VIEW converge_internal.finding_writes_unrecovered AS
+    SELECT 'writes_unrecovered'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
+        SELECT 'warn' AS level,
+            format('table %s', l.relid::regclass) AS subject,
+            format('table has rows that no branch holds, so their writes between %s and %s are lost',
+                min((l.lost ->> 'from')::timestamptz), max((l.lost ->> 'until')::timestamptz)) AS finding,
+            'This node was restored, and there may have been no such write. Enter those again that there '
+                || 'were, and repeat the backfills of lost migrations for these rows. converge.losses has '
+                || 'the values that those have dropped. Then end this warning with '
+                || 'converge.acknowledge().' AS hint,
+            NULL AS command
+        FROM converge.loss_log l
+        WHERE NOT l.acknowledged AND l.kind = 'unrecovered' AND l.key IS NULL AND l.lost_by IS NULL
+            AND l.relid IN (SELECT c.oid FROM pg_class c)
+        GROUP BY l.relid) q;
+COMMENT ON VIEW converge_internal.finding_writes_unrecovered IS 'internal: see converge_internal.finding';
+GRANT SELECT ON converge_internal.finding_writes_unrecovered TO PUBLIC;
 CREATE VIEW converge_internal.finding_number_lost AS
     SELECT 'number_lost'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
         SELECT 'warn' AS level,
@@ -25202,6 +28344,23 @@ CREATE VIEW converge_internal.finding_number_lost AS
         WHERE NOT n.has_strategy OR p.lines IS NOT NULL) q;
 COMMENT ON VIEW converge_internal.finding_number_lost IS 'internal: see converge_internal.finding';
 GRANT SELECT ON converge_internal.finding_number_lost TO PUBLIC;
+CREATE VIEW converge_internal.finding_losses_dropped AS
+    SELECT 'losses_dropped'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
+        SELECT 'warn' AS level,
+            format('table %s', COALESCE(max(d.dropped_table), d.relid::regclass::text)) AS subject,
+            format('%s deleted at converge.conflict_limit (%s)',
+                converge_internal.counted(sum(d.losses)::int8, 'unreviewed loss was',
+                    'unreviewed losses were'),
+                converge_internal.some_of(array_agg(DISTINCT d.subject))) AS finding,
+            'Another node may still list them in converge.losses. To keep more in future, raise the limit. '
+                || 'converge.acknowledge() ends this warning, and marks the table''s other losses as '
+                || 'reviewed.' AS hint,
+            NULL AS command
+        FROM converge.dropped_losses d
+        WHERE d.dropped_table IS NOT NULL OR d.relid IN (SELECT c.oid FROM pg_class c)
+        GROUP BY d.relid) q;
+COMMENT ON VIEW converge_internal.finding_losses_dropped IS 'internal: see converge_internal.finding';
+GRANT SELECT ON converge_internal.finding_losses_dropped TO PUBLIC;
 CREATE VIEW converge_internal.finding_erasure_incomplete AS
     SELECT 'erasure_incomplete'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
         SELECT 'warn' AS level,
@@ -25420,8 +28579,6 @@ CREATE VIEW converge_internal.finding_rights_stranded AS
                     || 'node only.'
                 ELSE format('They pass to node "%s" once it has heard from all other nodes. If a node is '
                     || 'lost for good, call converge.forget_peer() for it.', s.heir)
-                    || CASE WHEN converge_internal.all_have('passive_updates') THEN '' ELSE
-                        ' Until all nodes are upgraded, they pass only after a subtraction has failed.' END
                 END AS hint,
             CASE WHEN s.heir IS NULL
                 THEN format('UPDATE %1$s SET %2$I = converge.take_rights(%2$I, %3$L) WHERE EXISTS '
@@ -25482,6 +28639,9 @@ CREATE VIEW converge_internal.finding_rows_orphaned AS
             'This query lists the orphans, and says whether each parent row is quarantined or missing. '
                 || 'Repair a quarantined parent like any other quarantined row. A missing parent has '
                 || 'usually been deleted on one node while another node added a child row.'
+                || CASE WHEN EXISTS (SELECT FROM converge.branch_values b WHERE b.ordered_at <> 0)
+                    THEN ' But if an office was restored, the parent may be newer than its backup. Then '
+                        || 'insert it at an office again, with its old key.' ELSE '' END
                 || COALESCE(' Choose:' || p.lines, ' The table''s owner can bring the parent back with '
                     || 'converge.restore(), or delete the orphans.') AS hint,
             format('SELECT * FROM converge.orphans(%L);', converge_internal.qualified(o."table")) AS command
@@ -25489,6 +28649,30 @@ CREATE VIEW converge_internal.finding_rows_orphaned AS
             converge_internal.printed_choices(o."table", 'rows_orphaned', o.foreign_key) p) q;
 COMMENT ON VIEW converge_internal.finding_rows_orphaned IS 'internal: see converge_internal.finding';
 GRANT SELECT ON converge_internal.finding_rows_orphaned TO PUBLIC;
+CREATE VIEW converge_internal.finding_foreign_key_unexamined AS
+    SELECT 'foreign_key_unexamined'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
+        SELECT CASE WHEN u.obstacle IN ('failed', 'overdue') THEN 'warn' ELSE 'ok' END AS level,
+            format('table %s', u."table") AS subject,
+            format('foreign key "%s" %s', u.foreign_key, CASE u.obstacle
+                WHEN 'failed' THEN format('could not be examined for orphans (SQLSTATE %s)', u.error_code)
+                WHEN 'locked' THEN 'was not examined for orphans, because a table is locked'
+                WHEN 'pending' THEN 'is yet to be examined for orphans'
+                ELSE format('was last examined for orphans at %s', date_trunc('second', u.searched_at))
+                END) AS finding,
+            CASE u.obstacle
+                WHEN 'failed' THEN 'This query shows the error. The table''s owner must be able to read '
+                    || 'all rows of both tables.'
+                WHEN 'locked' THEN 'This query waits for the lock, and lists any orphans.'
+                WHEN 'no index' THEN 'The tables are large, so they are read only now and then. With an '
+                    || 'index on the foreign key, the orphans of a replicated parent are found sooner. '
+                    || 'This query lists any orphans now.'
+                ELSE 'The tables are large, so a background worker reads them. It needs a free slot of '
+                    || 'max_worker_processes. This query lists any orphans now.' END AS hint,
+            format('SELECT * FROM converge.orphans(%L);', converge_internal.qualified(u."table")) AS command
+        FROM (SELECT "table", foreign_key, obstacle, error_code, min(searched_at) AS searched_at
+            FROM converge_internal.unexamined_keys() GROUP BY 1, 2, 3, 4) u) q;
+COMMENT ON VIEW converge_internal.finding_foreign_key_unexamined IS 'internal: see converge_internal.finding';
+GRANT SELECT ON converge_internal.finding_foreign_key_unexamined TO PUBLIC;
 CREATE VIEW converge_internal.finding_changes_quarantined AS
     SELECT 'changes_quarantined'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
         SELECT 'fail' AS level,
@@ -25988,6 +29172,18 @@ CREATE VIEW converge_internal.finding_extension_outdated AS
         WHERE a.name = 'pg_converge' AND x.extversion <> a.default_version) q;
 COMMENT ON VIEW converge_internal.finding_extension_outdated IS 'internal: see converge_internal.finding';
 GRANT SELECT ON converge_internal.finding_extension_outdated TO PUBLIC;
+CREATE VIEW converge_internal.finding_node_too_old AS
+    SELECT 'node_too_old'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
+        SELECT 'fail' AS level,
+            format('node %s', o.node_name) AS subject,
+            format('node "%s" runs pg_converge %s, but this node needs %s or later', o.node_name,
+                o.version, o.needed) AS finding,
+            'Upgrade that node, and run ALTER EXTENSION pg_converge UPDATE on it. '
+                || 'Its unsent changes are kept.' AS hint,
+            NULL AS command
+        FROM converge_internal.outdated_nodes() o) q;
+COMMENT ON VIEW converge_internal.finding_node_too_old IS 'internal: see converge_internal.finding';
+GRANT SELECT ON converge_internal.finding_node_too_old TO PUBLIC;
 CREATE VIEW converge_internal.finding_version_differs AS
     SELECT 'version_differs'::text AS code, level::text COLLATE "default" AS level, subject::text COLLATE "default" AS subject, finding::text COLLATE "default" AS finding, hint::text COLLATE "default" AS hint, command::text COLLATE "default" AS command FROM (
         SELECT 'warn' AS level,
@@ -25999,10 +29195,10 @@ CREATE VIEW converge_internal.finding_version_differs AS
         FROM converge.member_versions v
             JOIN converge.members m ON m.node_name = v.node_name AND NOT m.forgotten
             JOIN pg_extension x ON x.extname = 'pg_converge',
-            LATERAL (SELECT CASE WHEN v.release = 0 THEN '0.1' ELSE
-                concat_ws('.', v.release / 1000000, v.release / 1000 % 1000, v.release % 1000) END
+            LATERAL (SELECT concat_ws('.', v.release / 1000000, v.release / 1000 % 1000, v.release % 1000)
                 AS version) r
-        WHERE r.version <> substring(x.extversion, '^\d+\.\d+\.\d+')) q;
+        WHERE v.heard_at > 1 AND r.version <> substring(x.extversion, '^\d+\.\d+\.\d+')
+            AND v.node_name NOT IN (SELECT o.node_name FROM converge_internal.outdated_nodes() o)) q;
 COMMENT ON VIEW converge_internal.finding_version_differs IS 'internal: see converge_internal.finding';
 GRANT SELECT ON converge_internal.finding_version_differs TO PUBLIC;
 CREATE VIEW converge_internal.finding AS SELECT * FROM (VALUES
@@ -26012,12 +29208,16 @@ CREATE VIEW converge_internal.finding AS SELECT * FROM (VALUES
     ('converge_internal.finding_branch_undeclared', NULL),
     ('converge_internal.finding_branch_call_refused', 'converge.branch_values'),
     ('converge_internal.finding_branch_ahead', 'converge.branch_values'),
+    ('converge_internal.finding_branch_outdated', 'converge.branch_values'),
+    ('converge_internal.finding_recovery_waiting', 'converge.recoveries'),
     ('converge_internal.finding_branch_has_lost_commands', 'converge.branch_values'),
     ('converge_internal.finding_branch_rows_without_states', 'converge.branch_values'),
     ('converge_internal.finding_branch_write_refused', 'converge.branch_values'),
     ('converge_internal.finding_branch_table_unset', 'converge.branch_values'),
+    ('converge_internal.finding_branch_value_unfit', 'converge.branch_values'),
     ('converge_internal.finding_branch_copying', 'converge.stale_tables'),
     ('converge_internal.finding_branch_differs', 'converge.branch_values'),
+    ('converge_internal.finding_branch_has_losses', 'converge.branch_values'),
     ('converge_internal.finding_branch_foreign_key', 'converge.branch_access'),
     ('converge_internal.finding_ddl_failed', 'converge.command_results WHERE error IS NOT NULL'),
     ('converge_internal.finding_migration_conflict', NULL),
@@ -26030,6 +29230,7 @@ CREATE VIEW converge_internal.finding AS SELECT * FROM (VALUES
     ('converge_internal.finding_rows_unreadable', 'converge.damage'),
     ('converge_internal.finding_comparison_failed', 'converge.comparisons WHERE last_error IS NOT NULL'),
     ('converge_internal.finding_view_refreshed_late', 'converge.damage'),
+    ('converge_internal.finding_view_not_populated', 'converge.damage'),
     ('converge_internal.finding_database_differs', NULL),
     ('converge_internal.finding_extension_rows_differ', NULL),
     ('converge_internal.finding_user_mapping_differs', NULL),
@@ -26063,7 +29264,10 @@ CREATE VIEW converge_internal.finding AS SELECT * FROM (VALUES
     ('converge_internal.finding_writes_stayed_local', 'converge.local_writes'),
     ('converge_internal.finding_triggers_outdated', NULL),
     ('converge_internal.finding_data_lost', 'converge.loss_log WHERE NOT acknowledged'),
+    ('converge_internal.finding_counted_twice', 'converge.loss_log WHERE NOT acknowledged'),
+    ('converge_internal.finding_writes_unrecovered', 'converge.loss_log WHERE NOT acknowledged'),
     ('converge_internal.finding_number_lost', 'converge.loss_log WHERE NOT acknowledged'),
+    ('converge_internal.finding_losses_dropped', 'converge.dropped_losses'),
     ('converge_internal.finding_erasure_incomplete', 'converge.command_results WHERE error IS NOT NULL'),
     ('converge_internal.finding_creation_unfinished', NULL),
     ('converge_internal.finding_join_unfinished', NULL),
@@ -26083,6 +29287,7 @@ CREATE VIEW converge_internal.finding AS SELECT * FROM (VALUES
     ('converge_internal.finding_rows_quarantined', NULL),
     ('converge_internal.finding_rows_differ', NULL),
     ('converge_internal.finding_rows_orphaned', NULL),
+    ('converge_internal.finding_foreign_key_unexamined', NULL),
     ('converge_internal.finding_changes_quarantined', NULL),
     ('converge_internal.finding_exchange_off', NULL),
     ('converge_internal.finding_setting_rejected', NULL),
@@ -26111,6 +29316,7 @@ CREATE VIEW converge_internal.finding AS SELECT * FROM (VALUES
     ('converge_internal.finding_definition_differs', NULL),
     ('converge_internal.finding_copy_sent', 'converge.unchecked_tables WHERE peer IS NOT NULL'),
     ('converge_internal.finding_extension_outdated', NULL),
+    ('converge_internal.finding_node_too_old', NULL),
     ('converge_internal.finding_version_differs', NULL)) v (name, needs);
 COMMENT ON VIEW converge_internal.finding IS 'internal: the view of each kind of finding';
 
