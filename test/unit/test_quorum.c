@@ -248,7 +248,7 @@ test_acknowledged(void)
 
 /* May the nodes of the set "side" migrate rows, if those of "counted" count? */
 static bool
-side_may(int n, uint32 side, uint32 counted, uint32 unbound)
+side_may(int n, uint32 side, uint32 counted)
 {
 	/* the first name is not that of the first node */
 	static const char *const names[MAX_NODES] = {"d", "g", "a", "f", "b", "e", "c"};
@@ -256,7 +256,7 @@ side_may(int n, uint32 side, uint32 counted, uint32 unbound)
 	const CvgSideNode *missed;
 
 	for (int i = 0; i < n; i++)
-		nodes[i] = (CvgSideNode) {names[i], side >> i & 1, !(unbound >> i & 1), counted >> i & 1};
+		nodes[i] = (CvgSideNode) {names[i], side >> i & 1, counted >> i & 1};
 	missed = cvg_side_misses(nodes, n);
 	if (missed != NULL && missed->is_present)
 		CHECK(false, "a side misses a node that it has");
@@ -268,7 +268,6 @@ test_sides(void)
 {
 	bool		both = false;
 	bool		neither = false;
-	bool		leaves_out = false;
 
 	for (int n = 1; n <= MAX_NODES; n++)
 		for (uint32 all = (1U << n) - 1, counted = 0; counted <= all; counted++)
@@ -276,24 +275,22 @@ test_sides(void)
 			{
 				uint32		rest = all & ~side;
 
-				if (!side_may(n, side, counted, 0))
+				if (!side_may(n, side, counted))
 				{
-					neither |= !side_may(n, rest, counted, 0);
+					neither |= !side_may(n, rest, counted);
 					continue;
 				}
 				for (uint32 other = rest; other != 0; other = (other - 1) & rest)
 				{
 					/* the other side may not know that some of our nodes stand aside */
-					both |= side_may(n, other, counted, 0) ||
-						(counted != 0 && side_may(n, other, counted | side, 0));
-					leaves_out |= side_may(n, side, counted, other);
+					both |= side_may(n, other, counted) ||
+						(counted != 0 && side_may(n, other, counted | side));
 				}
 			}
 	CHECK(!both, "no two disjoint sides both may");
 	CHECK(!neither, "one of two halves of a split may");
-	CHECK(!leaves_out, "no side may without a node that does not keep the rule");
-	CHECK(side_may(5, 0x02, 0x02, 0) && !side_may(5, 0x1d, 0x02, 0), "a hub needs no shop");
-	CHECK(side_may(2, 0x01, 0x03, 0x01), "of two nodes, the one with the first name may");
+	CHECK(side_may(5, 0x02, 0x02) && !side_may(5, 0x1d, 0x02), "a hub needs no shop");
+	CHECK(side_may(2, 0x01, 0x03), "of two nodes, the one with the first name may");
 }
 
 int

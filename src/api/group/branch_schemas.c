@@ -18,13 +18,11 @@
 #include "funcapi.h"
 #include "node/backend/result_rows.h"
 #include "node/catalog/replicated.h"
-#include "node/catalog/versions.h"
 #include "node/sql/sql.h"
 #include "schema/ddl/access_plan.h"
 #include "schema/notes/schema_notes.h"
 #include "schema/replicate/split_tables.h"
 #include "storage/lmgr.h"
-#include "storage/log/attach.h"
 #include "storage/rights/as_owner.h"
 #include "storage/table/user_tables.h"
 #include "utils/acl.h"
@@ -121,21 +119,14 @@ check_column_exists(Oid schema, List *relids, const char *by)
 				 errhint("Give the name as it is stored: without quotes, and in the same case.")));
 }
 
-/* ERROR unless the caller may make a rule for a schema, and all nodes can store it. */
+/* ERROR unless the caller may make a rule for a schema. */
 static void
 check_may_set(Oid schema, bool owns_tables)
 {
-	char		laggard[CVG_NAME_LEN];
-
 	cvg_check_sets_terms("converge.set_schema_access()");
 	if (!owns_tables &&
 		cvg_create_aclcheck(NamespaceRelationId, schema, GetUserId()) != ACLCHECK_OK)
 		aclcheck_error(ACLCHECK_NO_PRIV, OBJECT_SCHEMA, get_namespace_name(schema));
-	if (!cvg_all_have(cvg_db(), CVG_CAP_LABELS, laggard))
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("cannot set the access of schema \"%s\"", get_namespace_name(schema)),
-				 errdetail("Node \"%s\" has not been upgraded.", laggard)));
 }
 
 /* Return why the call leaves a table alone, or NULL. */

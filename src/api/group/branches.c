@@ -18,7 +18,6 @@
 #include "node/catalog/recovery.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/peer/branch_peers.h"
 #include "node/peer/conninfo.h"
 #include "node/peer/peer_list.h"
@@ -190,22 +189,6 @@ check_values(const char *name, List *values)
 	}
 }
 
-/* ERROR if a branch may run a release whose branch_value() fails with several values. */
-static void
-check_may_own_several(CvgDb *db, const char *name)
-{
-	if (!cvg_member_has(db, name, CVG_CAP_MAIN_VALUE) &&
-		cvg_trusted_sql("SELECT FROM pg_depend WHERE classid = 'pg_attrdef'::regclass"
-						" AND refclassid = 'pg_proc'::regclass"
-						" AND refobjid = 'converge.branch_value()'::regprocedure LIMIT 1", "") > 0)
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("cannot give branch \"%s\" a second value yet", name),
-				 errdetail("A default calls converge.branch_value(), which would fail with the "
-						   "release of that branch."),
-				 errhint("Upgrade the branch first.")));
-}
-
 /* Return values (char *) with the present main value of a branch, which may be NULL, in front. */
 static List *
 keep_main_value(const CvgBranch *branch, List *values)
@@ -244,8 +227,6 @@ CVG_FUNCTION(add_branch)
 	check_values(name, values);
 	if (is_new && !is_full)
 		check_has_room(cvg_db(), name);
-	if (list_length(values) > 1 && !is_new && list_length(cvg_branch_find(name)->owns) == 1)
-		check_may_own_several(cvg_db(), name);
 	cvg_values_open(name, cvg_array_text(values));
 	cvg_branch_declare(name, cvg_array_text(keep_main_value(cvg_branch_find(name), values)),
 					   cvg_stamp_draw(cvg_db()));

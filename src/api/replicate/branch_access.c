@@ -19,7 +19,6 @@
 #include "access/xact.h"
 #include "api/replicate/split_keys.h"
 #include "group/members/give_orders.h"
-#include "node/catalog/versions.h"
 #include "schema/history/history.h"
 #include "schema/ids/ids.h"
 #include "schema/notes/access_notes.h"
@@ -160,20 +159,6 @@ read_placement(FunctionCallInfo fcinfo, bool by_rule)
 	return p;
 }
 
-/* ERROR unless all members can store and follow an access. */
-static void
-check_members(Oid relid, const CvgAccess *access)
-{
-	char		laggard[CVG_NAME_LEN];
-
-	if (cvg_access_flags(access) != 0 && !cvg_all_have(cvg_db(), CVG_CAP_LABELS, laggard))
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("cannot set this access for table \"%s\" yet", get_rel_name(relid)),
-				 errdetail("Node \"%s\" runs an earlier release of pg_converge.", laggard),
-				 errhint("Upgrade all nodes first.")));
-}
-
 /* ERROR if a split is to end while a child depends on it. */
 static void
 check_children(Oid relid, const CvgAccess *access)
@@ -287,7 +272,6 @@ set_access(FunctionCallInfo fcinfo, bool by_rule)
 	cvg_check_sets_terms("converge.set_branch_access()");
 	relation_close(cvg_open_own_table(relid, AccessShareLock), NoLock);
 	p = read_placement(fcinfo, by_rule);
-	check_members(relid, &p.access);
 	needs_barrier = !is_prepared(&p) || outdates_labels(&p);
 	UnlockRelationOid(relid, AccessShareLock);
 	if (needs_barrier)
@@ -330,7 +314,6 @@ CVG_FUNCTION(restore_label)
 	cvg_check_sets_terms("converge.set_branch_access()");
 	relation_close(cvg_open_own_table(relid, AccessShareLock), AccessShareLock);
 	cvg_check_registered(relid, NULL);
-	check_members(relid, &(CvgAccess) {.is_label = true});
 	cvg_prepare_key_change(relid, false, true);
 	LockRelationOid(relid, AccessExclusiveLock);
 	sources = cvg_label_sources_of(relid);

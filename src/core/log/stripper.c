@@ -95,8 +95,6 @@ survey_change(CvgStripper *s, const Head *head, CvgBuf *out)
 			cvg_buf_init(&s->notes);
 		cvg_put_slice(&s->notes, cvg_get_value(&key).bytes);
 	}
-	if (s->all_versions)
-		return false;
 	s->alters |= head->op != CVG_OP_DELETE && is_dead(head);
 	found.stamp = hash_row(head, found.row);
 	repeats_row = head->op == CVG_OP_INSERT &&
@@ -144,7 +142,7 @@ strip_change(CvgStripper *s, const Head *head, CvgBuf *out)
 	if (is_restated(s, head))
 		return false;
 	s->kept++;
-	if (s->all_versions || head->op == CVG_OP_DELETE || !is_dead(head))
+	if (head->op == CVG_OP_DELETE || !is_dead(head))
 		return true;
 	cvg_buf_init(&bare);
 	cvg_rowstate_bare(head->state, &bare);

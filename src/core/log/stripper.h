@@ -39,7 +39,6 @@ typedef struct CvgStripper
 	const CvgRule *rules;		/* for each descriptor; they may be narrowed after the survey */
 	const CvgDescriptor *const *descs;	/* NULL for one that is unknown */
 	int			nrules;
-	bool		all_versions;	/* the branch needs each change of its subset as it is */
 	const CvgOpened *opened;	/* NULL; after the survey it may be set, for each descriptor */
 
 	/* the results of the survey */

@@ -122,11 +122,7 @@ cvg_side_misses(const CvgSideNode *nodes, int nnodes)
 	int			lead = 0;		/* present nodes less absent ones */
 
 	for (const CvgSideNode *node = nodes; node < nodes + nnodes; node++)
-	{
-		if (!node->is_present && !node->is_bound)
-			return node;
 		any_counts |= node->counts;
-	}
 	for (const CvgSideNode *node = nodes; node < nodes + nnodes; node++)
 	{
 		if (any_counts && !node->counts)

@@ -88,7 +88,6 @@ typedef struct CvgSideNode
 {
 	const char *name;
 	bool		is_present;		/* it is on this side */
-	bool		is_bound;		/* it asks cvg_side_misses() before its own migrations */
 	bool		counts;			/* it is neither behind NAT nor read-only */
 } CvgSideNode;
 
@@ -96,9 +95,9 @@ typedef struct CvgSideNode
  * Decide whether a side may commit a migration that writes rows.  Returns NULL if it may, and
  * otherwise a node that it misses.
  *
- * It may if it has more than half of the nodes that count, or half of them with the first name, and
- * all that are not bound.  If no node counts, all do.  So of two sides that agree on who counts, at
- * most one may.  That still holds if a side counts nodes of the other that the other does not.
+ * It may if it has more than half of the nodes that count, or half of them with the first name.  If
+ * no node counts, all do.  So of two sides that agree on who counts, at most one may.  That still
+ * holds if a side counts nodes of the other that the other does not.
  */
 extern const CvgSideNode *cvg_side_misses(const CvgSideNode *nodes, int nnodes);
 

@@ -9,13 +9,12 @@
 
 #include "group/branch/former_shop.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/sql/sql.h"
 
 /* Does this branch read the rows of table "t" that have the text "v.value" in its split column? */
-#define OWNS_VALUE	"v.value = ANY ($1::text[])"
 #define READS_VALUE	"CASE WHEN t.is_label THEN converge_internal.reads_label(v.value, $1::text[]," \
-					" t.nulls IN ('read', 'write'), t.has_reader) ELSE " OWNS_VALUE " END"
+					" t.nulls IN ('read', 'write'), t.has_reader)" \
+					" ELSE v.value = ANY ($1::text[]) END"
 
 void
 cvg_forget_foreign_records(void)
@@ -39,6 +38,6 @@ cvg_forget_foreign_records(void)
 										" WHERE t.relid = r.relid"
 										"   AND (t.read = 'all' OR t.read = 'own' AND %s))",
 										records[i][0], records[i][1],
-										cvg_installed(CVG_CAP_LABELS) ? READS_VALUE : OWNS_VALUE),
+										READS_VALUE),
 							   "s", cvg_array_text(cvg_own_branch()->owns));
 }

@@ -8,7 +8,6 @@
 #include "node/compat.h"
 
 #include "group/members/dumped_horizons.h"
-#include "node/catalog/versions.h"
 #include "node/sql/sql.h"
 #include "storage/table/relrow.h"
 #include "utils/builtins.h"
@@ -37,15 +36,13 @@ cvg_dumped_horizons(void)
 char *
 cvg_dumped_stable(void)
 {
-	return !cvg_installed(CVG_CAP_DUMPED_TOMBSTONES) ? NULL :
-		cvg_trusted_text("SELECT converge.merge(stable)::text FROM converge.dumped_horizons"
+	return cvg_trusted_text("SELECT converge.merge(stable)::text FROM converge.dumped_horizons"
 						 " HAVING count(stable) > 0", "");
 }
 
 CvgStamp
 cvg_dumped_at(void)
 {
-	return !cvg_installed(CVG_CAP_DUMPED_TOMBSTONES) ? 0 :
-		pg_strtoint64(cvg_trusted_text("SELECT coalesce(max(dumped_at), 0)"
+	return pg_strtoint64(cvg_trusted_text("SELECT coalesce(max(dumped_at), 0)"
 									   " FROM converge.dumped_horizons", ""));
 }

@@ -29,7 +29,6 @@
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/sql/sql.h"
 #include "nodes/nodeFuncs.h"
 #include "steps.h"
@@ -130,7 +129,7 @@ mark_whole_tables(void)
 	List	   *with_tombstones = NIL;
 
 	scope->has_marked = true;
-	if (!cvg_extension_exists() || !cvg_installed(CVG_CAP_DUMPED_LOSSES))
+	if (!cvg_extension_exists())
 		return;
 	mark(InvalidOid);
 	foreach_oid(relid, cvg_branches() != NIL ? cvg_registered_tables() : NIL)

@@ -23,7 +23,6 @@
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/sql/sql.h"
 #include "schema/notes/erased_row.h"
 #include "storage/rows/lookup.h"
@@ -132,8 +131,6 @@ cvg_restored_tombstones_adopt(void)
 	CvgTrusted	caller;
 	int			nest;
 
-	if (!cvg_installed(CVG_CAP_DUMPED_TOMBSTONES))
-		return;
 	caller = cvg_trusted_begin();
 	nest = cvg_codec_enter();
 	row_mcxt = AllocSetContextCreate(CurrentMemoryContext, "pg_converge restored tombstone",

@@ -19,7 +19,6 @@
 #include "node/catalog/replicated.h"
 #include "node/catalog/restored_chain.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/sql/internal_schema.h"
 #include "node/sql/sql.h"
 #include "optimizer/optimizer.h"
@@ -80,7 +79,6 @@ cvg_spared_takes_losses(Node *stmt)
 	/* the superuser has mostly taken the role of the tables' owner */
 	return OidIsValid(target) && script.created != NIL &&
 		((CopyStmt *) stmt)->whereClause == NULL && superuser_arg(GetSessionUserId()) &&
-		cvg_installed(CVG_CAP_DUMPED_LOSSES) &&
 		target == cvg_relation_named(CVG_SCHEMA, "dumped_losses");
 }
 

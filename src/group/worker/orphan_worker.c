@@ -33,7 +33,6 @@
 #include "node/catalog/orphan_searches.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/peer/worker_main.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/node_clocks.h"
@@ -134,12 +133,9 @@ current_agenda(TimestampTz changed_at)
 
 	cvg_sql_begin();
 	MemoryContextSwitchTo(caller);
-	if (cvg_installed(CVG_CAP_ORPHAN_SEARCHES))
-	{
-		if ((error = cvg_attempt_undone(read_agenda, &agenda)) != NULL)
-			ReThrowError(error);
-		cvg_orphan_records_prune(agenda.kept);
-	}
+	if ((error = cvg_attempt_undone(read_agenda, &agenda)) != NULL)
+		ReThrowError(error);
+	cvg_orphan_records_prune(agenda.kept);
 	cvg_sql_end();
 	MemoryContextSwitchTo(caller);
 	return agenda;

@@ -22,7 +22,6 @@
 #include "node/catalog/meta.h"
 #include "node/catalog/record_limits.h"
 #include "node/catalog/replicated.h"
-#include "node/catalog/versions.h"
 #include "node/shmem/node_clocks.h"
 #include "node/sql/sql.h"
 #include "utils/builtins.h"
@@ -512,8 +511,6 @@ cvg_tables_with_dropped_losses(void)
 {
 	List	   *relids = NIL;
 
-	if (!cvg_installed(CVG_CAP_DROPPED_LOSSES))
-		return NIL;
 	foreach_ptr(CvgColumnText, row,
 				cvg_trusted_rows("SELECT DISTINCT relid FROM converge.dropped_losses", ""))
 		relids = lappend_oid(relids, atooid(row[0]));
@@ -524,11 +521,10 @@ cvg_tables_with_dropped_losses(void)
 static void
 forget_dropped(const char *condition, const char *argument)
 {
-	if (cvg_installed(CVG_CAP_DROPPED_LOSSES))
-		(void) cvg_sql(psprintf("DELETE FROM converge.dropped_losses WHERE ctid = ANY (ARRAY("
-								"  SELECT ctid FROM converge.dropped_losses d WHERE %s"
-								"  FOR UPDATE SKIP LOCKED))", condition),
-					   argument != NULL ? "s" : "", argument);
+	(void) cvg_sql(psprintf("DELETE FROM converge.dropped_losses WHERE ctid = ANY (ARRAY("
+							"  SELECT ctid FROM converge.dropped_losses d WHERE %s"
+							"  FOR UPDATE SKIP LOCKED))", condition),
+				   argument != NULL ? "s" : "", argument);
 }
 
 uint64
@@ -544,10 +540,9 @@ cvg_losses_acknowledge(CvgDb *db, List *relids, int64 first, int64 last)
 
 	getTypeOutputInfo(get_atttype(cvg_relation_named(CVG_SCHEMA, "acknowledgments"), 3), &output,
 					  &is_varlena);
-	if (cvg_installed(CVG_CAP_DROPPED_LOSSES))
-		(void) cvg_sql("DELETE FROM converge.dropped_losses"
-					   " WHERE relid = ANY ($1) AND first_id >= $2 AND last_id <= $3", "Oll",
-					   relids, first, last);
+	(void) cvg_sql("DELETE FROM converge.dropped_losses"
+				   " WHERE relid = ANY ($1) AND first_id >= $2 AND last_id <= $3", "Oll",
+				   relids, first, last);
 	return cvg_sql("WITH seen AS (UPDATE converge.loss_log SET acknowledged = true"
 				   "     WHERE relid = ANY ($1) AND id BETWEEN $2 AND $3 AND NOT acknowledged"
 				   "     RETURNING *, CASE kind WHEN 'moved' THEN 'deleted' ELSE " SUBJECT " END"
@@ -656,8 +651,7 @@ cvg_losses_trim(int limit, bool recount)
 												  (int64) limit + limit / 10, recount);
 
 		if (surplus != NULL)
-			(void) cvg_sql(delete_losses(surplus, cvg_installed(CVG_CAP_DROPPED_LOSSES) ?
-										 COUNT_DROPPED : ""), "");
+			(void) cvg_sql(delete_losses(surplus, COUNT_DROPPED), "");
 	}
 }
 

@@ -12,7 +12,6 @@
 #include "node/catalog/meta.h"
 #include "node/catalog/move_notes.h"
 #include "node/catalog/replicated.h"
-#include "node/catalog/versions.h"
 #include "node/sql/sql.h"
 #include "utils/memutils.h"
 #include "utils/timestamp.h"
@@ -46,8 +45,6 @@ cvg_move_notes_read(void)
 	CvgTrusted	caller;
 	uint64		n;
 
-	if (!cvg_installed(CVG_CAP_MOVE_NOTES))
-		return all;
 	caller = cvg_trusted_begin();
 	n = cvg_sql("WITH expired AS (DELETE FROM converge.move_notes WHERE ctid = ANY (ARRAY("
 				"   SELECT ctid FROM converge.move_notes WHERE noted_at < now() - interval '1 year'"
@@ -72,7 +69,7 @@ cvg_move_note_add(HTAB *all, const CvgLineage *lineage, CvgMoveNote note, bool s
 {
 	Relation	rel;
 
-	if (!enter_note(all, lineage, note) || !store || !cvg_installed(CVG_CAP_MOVE_NOTES))
+	if (!enter_note(all, lineage, note) || !store)
 		return;
 	rel = table_open(cvg_relation_named(CVG_SCHEMA, "move_notes"), RowExclusiveLock);
 	cvg_meta_insert(rel,

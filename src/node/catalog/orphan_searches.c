@@ -10,7 +10,6 @@
 #include "node/compat.h"
 
 #include "node/catalog/orphan_searches.h"
-#include "node/catalog/versions.h"
 #include "node/sql/sql.h"
 #include "utils/timestamp.h"
 
@@ -21,8 +20,6 @@ cvg_orphan_records(void)
 	CvgTrusted	caller;
 	uint64		n;
 
-	if (!cvg_installed(CVG_CAP_ORPHAN_SEARCHES))
-		return NIL;
 	caller = cvg_trusted_begin();
 	n = cvg_sql("SELECT foreign_key::int8, found, last_sqlstate, can_probe, searched_at, search_ms,"
 				" probed_at, probe_after, doubted_at, settled, search_after"
@@ -85,9 +82,8 @@ cvg_orphan_record_store(const CvgOrphanRecord *r)
 void
 cvg_orphan_record_doubt(Oid foreign_key)
 {
-	if (cvg_installed(CVG_CAP_ORPHAN_SEARCHES))
-		(void) cvg_trusted_sql("UPDATE converge.orphan_searches SET doubted_at = clock_timestamp()"
-							   " WHERE foreign_key = $1 AND found IS NULL", "o", foreign_key);
+	(void) cvg_trusted_sql("UPDATE converge.orphan_searches SET doubted_at = clock_timestamp()"
+						   " WHERE foreign_key = $1 AND found IS NULL", "o", foreign_key);
 }
 
 void

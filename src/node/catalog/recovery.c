@@ -12,7 +12,6 @@
 #include "node/catalog/commands.h"
 #include "node/catalog/recovery.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/sql/own_statements.h"
 #include "node/sql/sql.h"
 #include "utils/builtins.h"
@@ -37,12 +36,11 @@ cvg_recovery_note_order(const CvgNamedBranch *branch)
 void
 cvg_recovery_end(const char *name, CvgStamp at)
 {
-	if (cvg_installed(CVG_CAP_RECOVERY))
-		(void) cvg_trusted_sql("WITH r AS (DELETE FROM converge.recoveries"
-							   "   WHERE node_name = $1 AND $2 IN (0, named_at) RETURNING *)"
-							   " DELETE FROM converge.offers"
-							   " WHERE node_name = $1 AND ($2 = 0 OR EXISTS (TABLE r))", "sl",
-							   name, at);
+	(void) cvg_trusted_sql("WITH r AS (DELETE FROM converge.recoveries"
+						   "   WHERE node_name = $1 AND $2 IN (0, named_at) RETURNING *)"
+						   " DELETE FROM converge.offers"
+						   " WHERE node_name = $1 AND ($2 = 0 OR EXISTS (TABLE r))", "sl",
+						   name, at);
 }
 
 List *
@@ -50,7 +48,7 @@ cvg_named_branches(void)
 {
 	List	   *branches = NIL;
 
-	foreach_ptr(CvgColumnText, row, !cvg_installed(CVG_CAP_RECOVERY) ? NIL :
+	foreach_ptr(CvgColumnText, row,
 				cvg_trusted_rows("SELECT node_name, named_at, is_ordered,"
 								 "   coalesce(offered_at > named_at, false)"
 								 " FROM converge.recoveries LEFT JOIN converge.offers"
@@ -67,8 +65,8 @@ cvg_named_branches(void)
 bool
 cvg_recovery_precedes_order(const char *name)
 {
-	return cvg_installed(CVG_CAP_RECOVERY) &&
-		cvg_trusted_sql("SELECT FROM converge.recoveries WHERE node_name = $1 AND NOT is_ordered",
+	return cvg_trusted_sql("SELECT FROM converge.recoveries "
+						   "WHERE node_name = $1 AND NOT is_ordered",
 						"s", name) > 0;
 }
 
@@ -97,8 +95,7 @@ cvg_recovery_has_news(CvgStamp after)
 bool
 cvg_recovery_mentions(const char *id)
 {
-	return cvg_installed(CVG_CAP_RECOVERY) &&
-		cvg_trusted_sql("SELECT FROM converge.recoveries "
+	return cvg_trusted_sql("SELECT FROM converge.recoveries "
 						"WHERE item = $1 OR strpos(details, $1) > 0",
 						"s", id) > 0;
 }

@@ -17,7 +17,6 @@
 #include "node/catalog/restored_chain.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/sql/sql.h"
 #include "utils/builtins.h"
@@ -99,8 +98,6 @@ cvg_restored_guards_take(void)
 {
 	List	   *indexes = NIL;
 
-	if (!cvg_installed(CVG_CAP_DUMPED_LOSSES))
-		return NIL;
 	foreach_ptr(CvgColumnText, row,
 				cvg_trusted_rows("WITH g AS (DELETE FROM converge.restored_guards RETURNING *)"
 								 " SELECT DISTINCT k.oid FROM g"
@@ -117,8 +114,7 @@ cvg_restored_guards_take(void)
 void
 cvg_restored_losses_take(Oid relid, bool keep)
 {
-	if (!cvg_installed(CVG_CAP_DUMPED_LOSSES) ||
-		cvg_trusted_indexed_sql("SELECT FROM converge.restored_losses WHERE relid = $1 LIMIT 1",
+	if (cvg_trusted_indexed_sql("SELECT FROM converge.restored_losses WHERE relid = $1 LIMIT 1",
 								"o", relid) == 0)
 		return;
 	if (keep)
@@ -141,8 +137,7 @@ void
 cvg_restored_chain_take_over(CvgDb *db)
 {
 	/* those of the tables that stay local */
-	if (cvg_installed(CVG_CAP_DUMPED_LOSSES))
-		(void) cvg_trusted_sql("DELETE FROM converge.restored_losses", "");
+	(void) cvg_trusted_sql("DELETE FROM converge.restored_losses", "");
 	(void) cvg_trusted_sql("DELETE FROM converge.restored_options", "");
 	if (!cvg_has_restored_branches())
 		return;

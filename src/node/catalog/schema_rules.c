@@ -11,7 +11,6 @@
 
 #include "node/catalog/meta.h"
 #include "node/catalog/schema_rules.h"
-#include "node/catalog/versions.h"
 #include "node/sql/sql.h"
 #include "utils/builtins.h"
 #include "utils/lsyscache.h"
@@ -87,8 +86,7 @@ query_rules(const char *statement)
 {
 	List	   *rules = NIL;
 
-	foreach_ptr(CvgColumnText, row,
-				cvg_installed(CVG_CAP_LABELS) ? cvg_trusted_rows(statement, "") : NIL)
+	foreach_ptr(CvgColumnText, row, cvg_trusted_rows(statement, ""))
 	{
 		CvgNamedRule *rule = palloc_object(CvgNamedRule);
 

@@ -28,7 +28,6 @@
 #include "node/catalog/replicated.h"
 #include "node/catalog/stale_tables.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/member_slots.h"
 #include "node/sql/sql.h"
@@ -575,8 +574,7 @@ cvg_table_access_store(Oid rootid, const CvgAccess *access)
 				 BoolGetDatum(access->deletes), Int64GetDatum(access->set.stamp),
 				 CStringGetTextDatum(cvg_slice_string(access->set.replica)),
 				 Int16GetDatum(cvg_access_flags(access))},
-				 (bool[ACCESS_FLAGS]) {false},
-				 cvg_installed(CVG_CAP_LABELS) ? ACCESS_FLAGS : ACCESS_SET_BY);
+				 (bool[ACCESS_FLAGS]) {false}, ACCESS_FLAGS);
 }
 
 void
@@ -689,7 +687,6 @@ cvg_branch_rule(const char *name, const CvgDescriptor *desc)
 char *
 cvg_terms_as_calls(const char *branch)
 {
-	bool		has_labels = cvg_installed(CVG_CAP_LABELS);
 	List	   *tables = NIL;
 	List	   *numbers = NIL;
 
@@ -716,7 +713,6 @@ cvg_terms_as_calls(const char *branch)
 									 "       ORDER BY 1)), NULL"
 									 " FROM converge.branch_values WHERE node_name = $3)"
 									 " c (name, at, writes, call, depth)",
-									 has_labels ? LABEL_ARGUMENTS : "''",
-									 has_labels ? LABEL_DEPTH : "0"),
+									 LABEL_ARGUMENTS, LABEL_DEPTH),
 							"sss", cvg_array_text(tables), cvg_array_text(numbers), branch);
 }

@@ -107,7 +107,7 @@ extern bool cvg_access_reads_alike(const CvgAccess *a, const CvgAccess *b);
 extern bool cvg_branch_owns(const CvgBranch *branch, const CvgAccess *access, CvgSplitType type,
 							const char *value);
 
-/* Return the last four fields as they are stored and sent.  All but 0 need CVG_CAP_LABELS. */
+/* Return the last four fields as they are stored and sent. */
 extern int	cvg_access_flags(const CvgAccess *access);
 
 /* Set those fields.  Returns false if the number is invalid. */

@@ -10,7 +10,6 @@
 #include "core/members/group_id.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/truncations.h"
-#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/sql/sql.h"
 #include "utils/inval.h"
@@ -28,8 +27,6 @@ cvg_truncation_rows(Oid relid)
 {
 	List	   *found = NIL;
 
-	if (!cvg_installed(CVG_CAP_TRUNCATIONS))
-		return NIL;
 	cvg_foreach_row(rows, CVG_T_TRUNCATIONS, relid, AccessShareLock)
 	{
 		CvgTruncationRow *row = palloc_object(CvgTruncationRow);

@@ -19,10 +19,8 @@
 #include "node/catalog/descriptors.h"
 #include "node/catalog/openings.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "replication/branch/strip.h"
 #include "storage/ipc.h"
-#include "storage/log/attach.h"
 #include "storage/log/changelog.h"
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
@@ -181,7 +179,6 @@ survey_large(const CvgServedEntry *entry, const CvgStripper *fresh)
 	large.stripper.rules = fresh->rules;
 	large.stripper.descs = fresh->descs;
 	large.stripper.nrules = fresh->nrules;
-	large.stripper.all_versions = fresh->all_versions;
 	if (large.is_surveyed)
 		return &large.stripper;
 	if (!pass_over_parts(entry))
@@ -248,8 +245,7 @@ strip_entry(const char *branch, CvgServedEntry *entry)
 	int			n = entry->body.ndescriptors;
 	const CvgDescriptor **descs = palloc_array(const CvgDescriptor *, n + 1);
 	CvgRule    *rules = palloc0_array(CvgRule, n + 1);
-	CvgStripper small = {rules, descs, n,
-						 !cvg_member_has(cvg_db(), branch, CVG_CAP_BARE_TOMBSTONES)};
+	CvgStripper small = {rules, descs, n};
 	CvgStripper *stripper = &small;
 	bool		reads_all;
 	CvgReach	most;

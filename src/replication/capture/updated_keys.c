@@ -17,7 +17,6 @@
 #include "access/transam.h"
 #include "access/xact.h"
 #include "node/catalog/key_updates.h"
-#include "node/catalog/versions.h"
 #include "replication/capture/capture_int.h"
 #include "storage/loss/rowjson.h"
 #include "storage/merge/counter_moves.h"
@@ -130,7 +129,7 @@ cvg_key_given_up(CvgWriter *w, TupleTableSlot *slot, bool is_update)
 	state = cvg_rel_state(w->rel, slot);
 	remember_lineage(w, slot, state);
 	name = name_of(w, slot, state);
-	if (cvg_has_counters(w->rel) && cvg_all_have(w->db, CVG_CAP_MOVED_COUNTS, NULL))
+	if (cvg_has_counters(w->rel))
 		counts = cvg_counts_to_move(w->rel, slot, state, cvg_key_tag(name.key));
 	old = MemoryContextSwitchTo(TopMemoryContext);
 	if (name.key != (Datum) 0)

@@ -139,7 +139,7 @@ hide_unless_readable(const CvgRel *root, CvgSlice key, CvgFetchAnswer *row)
 
 	if (!cvg_filter_passes(filter, root->desc, key))
 		*row = (CvgFetchAnswer) {0};
-	else if (row->found == 2 && filter.bares)
+	else if (row->found == 2 && filter.branch != NULL)
 		*row = (CvgFetchAnswer) {row->found, cvg_filter_tombstone(filter, row->state)};
 	else
 		row->image = cvg_filter_image(filter, root, row->image);

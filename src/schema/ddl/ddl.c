@@ -3,17 +3,17 @@
  * ddl.c
  *	  Event triggers for DDL on replicated tables.
  *
- * A dropped table is forgotten.  A new partition of a replicated table gets its triggers, and its rows are
- * captured.  Column groups and strategies follow the table's definition.  A command that would break what
- * replicate() relied on is refused, with a hint on what to do instead.  The checks look at the result of a
- * command, not at the command, so there is no list of commands to keep complete.  Disabled triggers only
- * draw a warning, because restoring a dump needs them off.
+ * A dropped table is forgotten.  A new partition of a replicated table gets its triggers, and its
+ * rows are captured.  Column groups and strategies follow the table's definition.  A command that
+ * would break what replicate() relied on is refused, with a hint on what to do instead.  The checks
+ * look at the result of a command, not at the command, so there is no list of commands to keep
+ * complete.  Disabled triggers only draw a warning, because restoring a dump needs them off.
  *
- * A partition that is detached or dropped takes its rows along without logging them: other nodes keep
- * theirs until they run the same command.
+ * A partition that is detached or dropped takes its rows along without logging them: other nodes
+ * keep theirs until they run the same command.
  *
- * The triggers fire in every database that has the extension, whether the library is preloaded or not.  So
- * nothing here touches shared memory before a replicated table is involved.
+ * The triggers fire in every database that has the extension, whether the library is preloaded or
+ * not.  So nothing here touches shared memory before a replicated table is involved.
  *
  *-------------------------------------------------------------------------
  */
@@ -35,7 +35,6 @@
 #include "node/catalog/meta.h"
 #include "node/catalog/schema_rules.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/sql/sql.h"
 #include "nodes/makefuncs.h"
 #include "parser/parse_type.h"
@@ -54,7 +53,6 @@
 #include "storage/history/alter_type_using.h"
 #include "storage/history/first_value.h"
 #include "storage/lmgr.h"
-#include "storage/log/attach.h"
 #include "storage/merge/strategies.h"
 #include "storage/quarantine/guarded.h"
 #include "storage/state/states.h"
@@ -63,15 +61,20 @@
 #include "utils/inval.h"
 #include "utils/syscache.h"
 
-/* The command that an event trigger fires for; NULL if it is one of ours, or the extension is gone. */
+/*
+ * The command that an event trigger fires for; NULL if it is one of ours, or the extension is gone.
+ */
 static Node *
 event_command(FunctionCallInfo fcinfo, const char *function)
 {
 	if (!CALLED_AS_EVENT_TRIGGER(fcinfo))
 		ereport(ERROR,
 				(errcode(ERRCODE_E_R_I_E_EVENT_TRIGGER_PROTOCOL_VIOLATED),
-				 errmsg("function converge.%s() can only be called as an event trigger", function)));
-	return cvg_is_suspended(CVG_DDL_TRACKING) || !cvg_extension_exists() ? NULL : ((EventTriggerData *) fcinfo->context)->parsetree;
+				 errmsg("function converge.%s() can only be called as an event trigger",
+						function)));
+	return cvg_is_suspended(CVG_DDL_TRACKING) || !cvg_extension_exists() ?
+		NULL :
+		((EventTriggerData *) fcinfo->context)->parsetree;
 }
 
 /* ----------------------------------------------------------------
@@ -89,8 +92,10 @@ verify_triggers(Relation rel)
 		Trigger    *trigger = cvg_find_trigger(rel->trigdesc, name);
 
 		if (trigger == NULL)
-			cvg_refuse_change(RelationGetRelid(rel), psprintf("Replication requires trigger \"%s\".", name));
-		fire &= trigger->tgenabled == TRIGGER_FIRES_ON_ORIGIN || trigger->tgenabled == TRIGGER_FIRES_ALWAYS;
+			cvg_refuse_change(RelationGetRelid(rel),
+							  psprintf("Replication requires trigger \"%s\".", name));
+		fire &= trigger->tgenabled == TRIGGER_FIRES_ON_ORIGIN ||
+			trigger->tgenabled == TRIGGER_FIRES_ALWAYS;
 	}
 	if (!fire)
 		ereport(WARNING,
@@ -112,7 +117,9 @@ verify_relation(Oid relid)
 				 errmsg("column \"%s\" of replicated table \"%s\" is required for replication",
 						CVG_STATE_COLUMN, RelationGetRelationName(rel)),
 				 errdetail("It stores the row state that is used to resolve conflicts."),
-				 errhint("Exclude the column from the application's model; see docs/operations/row_states.md. To stop replicating the table, use converge.%s().",
+				 errhint("Exclude the column from the application's model; "
+						 "see docs/operations/row_states.md. "
+						 "To stop replicating the table, use converge.%s().",
 						 cvg_command_is_sent() ? "make_local" : "unreplicate")));
 	verify_triggers(rel);
 	cvg_check_member(rel);
@@ -160,8 +167,7 @@ numbers_anew(Oid relid, const AlterTableCmd *cmd)
 {
 	if (cvg_command_is_foreign())
 		return cmd->num == CVG_NUMBERS_ANEW;
-	return cvg_command_may_be_sent() && cvg_conversion_is_hidden(relid, cmd) &&
-		cvg_all_have(cvg_db(), CVG_CAP_HIDDEN_CASTS, NULL);
+	return cvg_command_may_be_sent() && cvg_conversion_is_hidden(relid, cmd);
 }
 
 /* A column's strategy has to fit the type that it gets. */
@@ -194,7 +200,8 @@ prepare_to_add_column(Oid relid)
 {
 	foreach_oid(member, cvg_inheritance_tree(relid))
 	{
-		if (!OidIsValid(member) || !cvg_registration_find(member, NULL) || !cvg_class_ownercheck(relid, GetUserId()))
+		if (!OidIsValid(member) || !cvg_registration_find(member, NULL) ||
+			!cvg_class_ownercheck(relid, GetUserId()))
 			continue;
 		LockRelationOid(relid, AccessExclusiveLock);
 		adding_began = cvg_history_now();
@@ -206,8 +213,9 @@ prepare_to_add_column(Oid relid)
 static void
 prepare_to_inherit(Oid child, Oid parent)
 {
-	if (is_table(child) && get_rel_relkind(parent) == RELKIND_RELATION && !cvg_has_state_column(child) &&
-		cvg_has_state_column(parent) && cvg_class_ownercheck(child, GetUserId()))
+	if (is_table(child) && get_rel_relkind(parent) == RELKIND_RELATION &&
+		!cvg_has_state_column(child) && cvg_has_state_column(parent) &&
+		cvg_class_ownercheck(child, GetUserId()))
 		cvg_add_state_column(child, false);
 }
 
@@ -231,14 +239,20 @@ CVG_FUNCTION(ddl_start)
 		if (cmd->subtype == AT_AddColumn)
 			prepare_to_add_column(parent);
 		if (cmd->subtype == AT_AddInherit)
-			prepare_to_inherit(parent, RangeVarGetRelid(castNode(RangeVar, cmd->def), NoLock, true));
-		if (cmd->subtype == AT_AttachPartition && OidIsValid(parent) && is_table(cvg_partition_named(cmd)))
-			cvg_check_before_attach(parent, cvg_partition_named(cmd), castNode(PartitionCmd, cmd->def)->bound);
+			prepare_to_inherit(parent,
+							   RangeVarGetRelid(castNode(RangeVar, cmd->def), NoLock, true));
+		if (cmd->subtype == AT_AttachPartition && OidIsValid(parent) &&
+			is_table(cvg_partition_named(cmd)))
+			cvg_check_before_attach(parent, cvg_partition_named(cmd),
+									castNode(PartitionCmd, cmd->def)->bound);
 	}
 	PG_RETURN_NULL();
 }
 
-/* When our triggers are enabled again, warn of the rows that were written without them.  Nothing else would. */
+/*
+ * When our triggers are enabled again, warn of the rows that were written without them.  Nothing
+ * else would.
+ */
 static void
 triggers_enabled(Oid relid)
 {
@@ -254,15 +268,16 @@ triggers_enabled(Oid relid)
 	fires = capture != NULL && cvg_trigger_fires(capture);
 
 	/* the command does not reach the TRUNCATE triggers of partitions */
-	cvg_foreach_leaf(leaf, fires ? list_delete_first(cvg_table_tree(relid, AccessShareLock)) : NIL, NoLock)
-		verify_triggers(leaf);
+	cvg_foreach_leaf(leaf, fires ? list_delete_first(cvg_table_tree(relid, AccessShareLock)) : NIL,
+					 NoLock) verify_triggers(leaf);
 	if (fires && cvg_uncaptured_forget(root))
 		ereport(WARNING,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("table \"%s\" was modified while its pg_converge triggers were disabled",
 						get_rel_name(root)),
 				 errdetail("These changes exist only on this node and will not be replicated."),
-				 errhint("Delete the restored rows, and restore them again without --disable-triggers.")));
+				 errhint("Delete the restored rows, and restore them again without "
+						 "--disable-triggers.")));
 	table_close(rel, NoLock);
 }
 
@@ -285,8 +300,8 @@ cvg_note_definitions_of(List *relids)
 }
 
 /*
- * Does CREATE TABLE spell out the state column, as a dump does?  If the column comes from LIKE or a query,
- * its type has no name.
+ * Does CREATE TABLE spell out the state column, as a dump does?  If the column comes from LIKE or a
+ * query, its type has no name.
  */
 static bool
 names_state(Node *parsetree)
@@ -317,7 +332,8 @@ examine_relation(Oid relid, const EventTriggerData *event)
 	Oid			root = is_table(relid) ? cvg_registered_root(relid) : InvalidOid;
 	const RenameStmt *rename = (const RenameStmt *) event->parsetree;
 
-	if (IsA(rename, RenameStmt) && rename->renameType == OBJECT_COLUMN && keeps_names_in_type(relid))
+	if (IsA(rename, RenameStmt) && rename->renameType == OBJECT_COLUMN &&
+		keeps_names_in_type(relid))
 		cvg_attribute_renamed(get_rel_type_id(relid), rename->subname, rename->newname);
 	if (get_rel_relkind(relid) == RELKIND_SEQUENCE)
 		cvg_ids_follow_sequence(relid, IsA(event->parsetree, CreateSeqStmt),
@@ -331,11 +347,12 @@ examine_relation(Oid relid, const EventTriggerData *event)
 		if (relid != root && !OidIsValid(get_trigger_oid(relid, CVG_TRIGGER_TRUNCATE, true)))
 			cvg_adopt_partition(relid);
 		verify_relation(relid);
-		if (relid == root && IsA(event->parsetree, RenameStmt) && ((RenameStmt *) event->parsetree)->renameType == OBJECT_COLUMN)
+		if (relid == root && IsA(event->parsetree, RenameStmt) &&
+			((RenameStmt *) event->parsetree)->renameType == OBJECT_COLUMN)
 			cvg_key_columns_changed(relid);
 	}
-	else if (event->tag == CMDTAG_CREATE_TABLE || event->tag == CMDTAG_CREATE_TABLE_AS || event->tag == CMDTAG_SELECT_INTO ||
-			 event->tag == CMDTAG_CREATE_SCHEMA)
+	else if (event->tag == CMDTAG_CREATE_TABLE || event->tag == CMDTAG_CREATE_TABLE_AS ||
+			 event->tag == CMDTAG_SELECT_INTO || event->tag == CMDTAG_CREATE_SCHEMA)
 		cvg_schema_table_made(relid, names_state(event->parsetree));
 }
 
@@ -361,11 +378,14 @@ former_name(Node *parsetree)
 {
 	const RenameStmt *rename = (const RenameStmt *) parsetree;
 
-	if (IsA(parsetree, AlterObjectSchemaStmt) && ((AlterObjectSchemaStmt *) parsetree)->relation != NULL)
+	if (IsA(parsetree, AlterObjectSchemaStmt) &&
+		((AlterObjectSchemaStmt *) parsetree)->relation != NULL)
 		return ((AlterObjectSchemaStmt *) parsetree)->relation->relname;
 	if (!IsA(parsetree, RenameStmt))
 		return NULL;
-	return rename->renameType == OBJECT_SCHEMA ? rename->subname : rename->relation != NULL ? rename->relation->relname : NULL;
+	return rename->renameType == OBJECT_SCHEMA ? rename->subname :
+		rename->relation != NULL ? rename->relation->relname :
+												 NULL;
 }
 
 static bool
@@ -382,7 +402,8 @@ adds_column(const AlterTableStmt *stmt)
 CVG_FUNCTION(ddl_end)
 {
 	Node	   *stmt = event_command(fcinfo, "ddl_end");
-	AlterTableStmt *altered = stmt != NULL && IsA(stmt, AlterTableStmt) ? (AlterTableStmt *) stmt : NULL;
+	AlterTableStmt *altered = stmt != NULL && IsA(stmt, AlterTableStmt) ? (AlterTableStmt *) stmt :
+																		  NULL;
 	List	   *wanted = NIL;
 	uint64		n;
 
@@ -507,8 +528,11 @@ CVG_FUNCTION(ddl_drop)
 			cvg_schema_note_delete(objid);
 			cvg_schema_rules_forget(objid);
 		}
-		else if ((classid == TriggerRelationId || classid == ConstraintRelationId) && cvg_sql_text(i, 5) != NULL)
-			tables = list_append_unique_oid(tables, cvg_relation_named(cvg_sql_text(i, 4), cvg_sql_text(i, 5)));
+		else if ((classid == TriggerRelationId || classid == ConstraintRelationId) &&
+				 cvg_sql_text(i, 5) != NULL)
+			tables =
+				list_append_unique_oid(tables,
+									   cvg_relation_named(cvg_sql_text(i, 4), cvg_sql_text(i, 5)));
 	}
 	cvg_forget_lost_sources(list_concat(labeled, cvg_label_children_named(parents)));
 	if (relations)

@@ -21,17 +21,14 @@
 #include "node/backend/arming.h"
 #include "node/backend/scope.h"
 #include "node/catalog/replicated.h"
-#include "node/catalog/versions.h"
 #include "schema/ddl/ddl.h"
 #include "schema/history/history.h"
 #include "schema/history/sent_defaults.h"
 #include "schema/replicate/table_check.h"
 #include "schema/send/peer_objects.h"
-#include "schema/send/send_command.h"
 #include "steps.h"
 #include "storage/history/first_value.h"
 #include "storage/history/secret.h"
-#include "storage/log/attach.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
 #include "storage/table/user_tables.h"
@@ -52,14 +49,9 @@ static List *exposed = NIL;		/* in TopTransactionContext */
 static const char *
 why_exposed(const CvgSentSecret *sent)
 {
-	char		laggard[CVG_NAME_LEN];
-
 	if (sent != NULL)
 		return "Branches would learn the secret from which they are derived, "
 			"and so the values of rows that they may not read.";
-	if (cvg_command_is_sent() && !cvg_all_have(cvg_db(), CVG_CAP_SECRET_DEFAULTS, laggard))
-		return psprintf("They would be derived without a secret, because node \"%s\" has not "
-						"been upgraded.", laggard);
 	return "They would be derived without a secret, because the command is not replicated.";
 }
 

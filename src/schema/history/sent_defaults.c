@@ -39,7 +39,6 @@
 #include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "nodes/makefuncs.h"
@@ -55,7 +54,6 @@
 #include "storage/history/first_value.h"
 #include "storage/history/secret.h"
 #include "storage/lmgr.h"
-#include "storage/log/attach.h"
 #include "storage/table/user_tables.h"
 #include "utils/fmgroids.h"
 #include "utils/lsyscache.h"
@@ -206,8 +204,7 @@ compute_default(void *arg)
 	if (!cvg_default_is_mutable(expr))
 		return;
 	computed = compute_plain_parts(expr, NULL);
-	c->needs_secret = cvg_default_chance(computed) != CVG_NO_CHANCE &&
-		cvg_all_have(cvg_db(), CVG_CAP_SECRET_DEFAULTS, NULL);
+	c->needs_secret = cvg_default_chance(computed) != CVG_NO_CHANCE;
 	if (equal(computed, expr) && !c->needs_secret)
 		return;
 	nest = cvg_codec_enter();
@@ -234,26 +231,6 @@ may_have_default(const ColumnDef *def)
 	return !IsA(clause->raw_expr, A_Const) || !IsA(&((A_Const *) clause->raw_expr)->val, String);
 }
 
-/* Can the value of a default be kept from branches?  ERROR if it has to be, and cannot. */
-static bool
-can_withhold(const Computation *c)
-{
-	char		laggard[CVG_NAME_LEN];
-
-	if (cvg_all_have(cvg_db(), CVG_CAP_SECRET_DEFAULTS, laggard))
-		return true;
-	if (cvg_branches() != NIL)
-		ereport(ERROR,
-				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
-				 errmsg("branches would learn the value of the default of column \"%s\"",
-						c->def->colname),
-				 errdetail("It cannot be withheld, because node \"%s\" has not been upgraded.",
-						   laggard),
-				 errhint("Add the column without a default, set the default with ALTER COLUMN, "
-						 "and then fill the existing rows with an UPDATE.")));
-	return false;
-}
-
 /*
  * Send the secrets of a column of these tables, and return the id of their note; "" if there are
  * none.  This may replace c->text by a null.
@@ -271,7 +248,7 @@ send_secret(List *tables, Computation *c)
 		most = Max(most, cvg_table_access(relid).read);
 	}
 	note.number = cvg_history_table_number(linitial_oid(tables));
-	if (c->null != NULL && most == CVG_REACH_NONE && can_withhold(c))
+	if (c->null != NULL && most == CVG_REACH_NONE)
 	{
 		note.secret.text = c->text;
 		c->text = c->null;

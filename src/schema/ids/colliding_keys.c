@@ -23,7 +23,6 @@
 #include "node/catalog/node.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
-#include "node/catalog/versions.h"
 #include "node/sql/sql.h"
 #include "schema/ids/colliding_keys.h"
 #include "schema/ids/uses.h"
@@ -49,7 +48,7 @@ cvg_keys_may_collide(void)
 		!cvg_is_suspended(CVG_REPLICATE_FOLLOW_UP) && cvg_extension_exists() &&
 		cvg_has_own_name() &&
 		(cvg_own_numbers().number == 0 || cvg_own_state() == CVG_NODE_UNLISTED) &&
-		cvg_installed(CVG_CAP_COLLIDING_KEYS) && cvg_has_other_nodes();
+		cvg_has_other_nodes();
 }
 
 List *

@@ -186,10 +186,8 @@ cvg_note_own_removal(Oid root, Oid taker, CvgStamp rewrites_until)
 	CvgNote		note = cvg_note_about(CVG_NOTE_PARTITION_REMOVED, root);
 	CvgBuf		had = cvg_new_buf();
 
-	/* only rows with a key have replacements, which an older member would merge */
-	if (!OidIsValid(taker) &&
-		(cvg_rel_by_oid(root)->desc->nkeys == 0 ||
-		 !cvg_all_have(db, CVG_CAP_DETACHED_TABLES, NULL)))
+	/* only rows with a key have replacements */
+	if (!OidIsValid(taker) && cvg_rel_by_oid(root)->desc->nkeys == 0)
 		return;
 
 	/* our own writers of the partition have ended, whatever other transactions are open */

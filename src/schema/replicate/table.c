@@ -3,10 +3,10 @@
  * table.c
  *	  converge.replicate() and unreplicate().
  *
- * replicate() locks the table and its partitions from before the first check to the end of the transaction.
- * The state column is added with a rewrite that stamps every row (state_location.c), the rows are logged as inserts,
- * and no write may come between that and the triggers.  DDL on the table runs as the caller, who owns it;
- * our own tables are written directly.
+ * replicate() locks the table and its partitions from before the first check to the end of the
+ * transaction.  The state column is added with a rewrite that stamps every row (state_location.c),
+ * the rows are logged as inserts, and no write may come between that and the triggers.  DDL on the
+ * table runs as the caller, who owns it; our own tables are written directly.
  *
  *-------------------------------------------------------------------------
  */
@@ -26,7 +26,6 @@
 #include "node/catalog/restored_chain.h"
 #include "node/catalog/terms.h"
 #include "node/catalog/truncations.h"
-#include "node/catalog/versions.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/node_clocks.h"
 #include "schema/history/access_record.h"
@@ -76,19 +75,24 @@ cvg_ensure_birth_index(Oid relid)
 void
 cvg_mark_key_named(Oid relid, bool named)
 {
-	CreateComments(get_trigger_oid(relid, CVG_TRIGGER_CAPTURE, false), TriggerRelationId, 0, named ? KEY_IS_NAMED : NULL);
+	CreateComments(get_trigger_oid(relid, CVG_TRIGGER_CAPTURE, false), TriggerRelationId, 0,
+				   named ? KEY_IS_NAMED : NULL);
 	CommandCounterIncrement();
 }
 
 bool
 cvg_key_is_named(Oid relid)
 {
-	char	   *comment = GetComment(get_trigger_oid(relid, CVG_TRIGGER_CAPTURE, true), TriggerRelationId, 0);
+	char	   *comment = GetComment(get_trigger_oid(relid, CVG_TRIGGER_CAPTURE, true),
+									 TriggerRelationId, 0);
 
 	return comment != NULL && strcmp(comment, KEY_IS_NAMED) == 0;
 }
 
-/* Capture the rows that another node's command has left without a state (replication/capture/preexisting_rows.c). */
+/*
+ * Capture the rows that another node's command has left without a state
+ * (replication/capture/preexisting_rows.c).
+ */
 static void
 capture_left_over(Oid relid)
 {
@@ -152,14 +156,18 @@ capture_rows(List *tree, bool attached)
 	/* the issuer logs all that it had; our copies might cross a later removal of the partition */
 	if (attached && record != NULL && cvg_history_left(linitial_oid(tree), &missed) &&
 		!OidIsValid(get_trigger_oid(linitial_oid(tree), CVG_TRIGGER_DELETED, true)))
-		rows = (CvgAttachedRows) {record->seen, cvg_own_branch() == NULL && has_other_numbers(linitial_oid(tree))};
+		rows = (CvgAttachedRows) {record->seen,
+								  cvg_own_branch() == NULL &&
+									  has_other_numbers(linitial_oid(tree))};
 	if (cvg_command_is_foreign())
 		cvg_command_defer(capture_left_over, linitial_oid(tree));
 	cvg_foreach_leaf(rel, tree, NoLock)
 	{
 		cvg_states_hash_again(cvg_rel(rel), true);
 
-		/* a joining node logs nothing, but may need the table that a migration has given its peer */
+		/*
+		 * a joining node logs nothing, but may need the table that a migration has given its peer
+		 */
 		if (cvg_join_state(cvg_db()) != CVG_JOIN_NONE && !cvg_command_is_foreign() &&
 			cvg_table_is_new(RelationGetRelid(rel)) && RelationGetNumberOfBlocks(rel) == 0)
 			continue;
@@ -213,14 +221,15 @@ check_same_options(Relation rel, const CvgRegistration *is, const CvgRegistratio
 	Oid			is_key = cvg_is_birth_index(is->key_index) ? InvalidOid : is->key_index;
 
 	/* if no key is named, any will do */
-	if ((OidIsValid(wanted->key_index) && is_key != wanted->key_index) || is->on_delete != wanted->on_delete ||
-		is->granularity != wanted->granularity)
+	if ((OidIsValid(wanted->key_index) && is_key != wanted->key_index) ||
+		is->on_delete != wanted->on_delete || is->granularity != wanted->granularity)
 		ereport(ERROR,
 				(errcode(ERRCODE_DUPLICATE_OBJECT),
 				 errmsg("table \"%s\" is already replicated with different options",
 						RelationGetRelationName(rel)),
 				 errhint("Use converge.set_table_options() or converge.change_key().")));
-	if (state != NULL && cvg_parse_state_location(state) != cvg_state_location_of(RelationGetRelid(rel)))
+	if (state != NULL &&
+		cvg_parse_state_location(state) != cvg_state_location_of(RelationGetRelid(rel)))
 		ereport(ERROR,
 				(errcode(ERRCODE_DUPLICATE_OBJECT),
 				 errmsg("table \"%s\" is already replicated, with its row states in another place",
@@ -257,12 +266,15 @@ register_table(Oid relid, const CvgRegistration *reg, bool had_states)
 		cvg_give_type_strategies(relid, NULL);
 
 	/*
-	 * While the table was dropped or not replicated here, no changes were kept for it, and its rows may have got
-	 * new states that know nothing of those elsewhere.  So ask the other nodes to log their rows again.
+	 * While the table was dropped or not replicated here, no changes were kept for it, and its rows
+	 * may have got new states that know nothing of those elsewhere.  So ask the other nodes to log
+	 * their rows again.
 	 */
-	if ((cvg_history_left(relid, &missed) || cvg_is_restored(relid)) && !cvg_note_replicated_again(relid) && missed > 0)
+	if ((cvg_history_left(relid, &missed) || cvg_is_restored(relid)) &&
+		!cvg_note_replicated_again(relid) && missed > 0)
 		ereport(WARNING,
-				(errmsg("changes from other nodes to table \"%s\" were skipped while it was not replicated on this node: %lld",
+				(errmsg("changes from other nodes to table \"%s\" were skipped while it was not "
+						"replicated on this node: %lld",
 						get_rel_name(relid), (long long) missed),
 				 errhint("Call converge.repair() for this table and a peer.")));
 	/* do this first: rows are logged with a descriptor that has their columns' numbers */
@@ -275,7 +287,9 @@ register_table(Oid relid, const CvgRegistration *reg, bool had_states)
 static void
 enrol(Oid relid, List *tree, CvgRegistration *reg, CvgStateLocation location, const CvgPasts *pasts)
 {
-	const char *peer = !cvg_has_states(relid) && OidIsValid(reg->key_index) ? cvg_copied_from(relid, reg->on_delete) : NULL;
+	const char *peer = !cvg_has_states(relid) && OidIsValid(reg->key_index) ?
+		cvg_copied_from(relid, reg->on_delete) :
+		NULL;
 	bool		had_states = cvg_has_states(relid);
 
 	cvg_give_states(relid, tree, location);
@@ -372,7 +386,9 @@ cvg_replicate_finish_new(Oid relid)
 	cvg_ids_advise(list_make1_oid(relid));
 }
 
-/* Another node will send rows, and without a key we could not tell which of them are here already. */
+/*
+ * Another node will send rows, and without a key we could not tell which of them are here already.
+ */
 static void
 check_empty(List *tree, const char *peer)
 {
@@ -381,8 +397,10 @@ check_empty(List *tree, const char *peer)
 		if (get_rel_relkind(member) == RELKIND_RELATION && cvg_has_new_rows(member))
 			ereport(ERROR,
 					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-					 errmsg("table \"%s\" has no key and is not empty", get_rel_name(linitial_oid(tree))),
-					 errdetail("Without a key, incoming rows cannot be matched with existing rows."),
+					 errmsg("table \"%s\" has no key and is not empty",
+							get_rel_name(linitial_oid(tree))),
+					 errdetail("Without a key, incoming rows cannot be matched with existing "
+							   "rows."),
 					 errhint("%s", cvg_take_rows_hint(linitial_oid(tree), peer))));
 	}
 }
@@ -414,22 +432,6 @@ take_dumped_options(Relation rel, CvgRegistration *reg)
 	return reg->key_index != cvg_primary_key(rel) ? get_rel_name(reg->key_index) : NULL;
 }
 
-/* ERROR if some member would not replicate a table, whose primary key is unstable. */
-static void
-check_all_take_unstable_keys(Relation rel)
-{
-	char		laggard[CVG_NAME_LEN];
-
-	if (!cvg_is_founding() && cvg_has_own_name() &&
-		!cvg_all_have(cvg_db(), CVG_CAP_UNSTABLE_KEYS, laggard))
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("node \"%s\" cannot replicate table \"%s\"", laggard,
-						RelationGetRelationName(rel)),
-				 errdetail("Its primary key is deferrable, or has a generated column."),
-				 errhint("Upgrade that node first.")));
-}
-
 /*
  * key and state are NULL unless the user has named them.  For the rest see cvg_replicate_table().
  */
@@ -454,7 +456,10 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 		peers = cvg_ask_key(relid);
 	location = state != NULL ? cvg_parse_state_location(state) : cvg_default_state;
 	/* adding a column rewrites the table; otherwise only writers have to wait */
-	lockmode = (cvg_has_states(relid) ? cvg_state_location_of(relid) : location) == CVG_STATES_OUTSIDE ? ShareRowExclusiveLock : AccessExclusiveLock;
+	lockmode = (cvg_has_states(relid) ? cvg_state_location_of(relid) : location) ==
+			CVG_STATES_OUTSIDE ?
+		ShareRowExclusiveLock :
+		AccessExclusiveLock;
 	rel = cvg_open_own_table(relid, lockmode);
 	cvg_check_root(rel);
 	reg.key_index = keyless ? InvalidOid : cvg_choose_key(rel, key);
@@ -465,8 +470,6 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 		return false;
 	}
 	has_unstable_key = cvg_has_unstable_key(rel);
-	if (key == NULL && !keyless && has_unstable_key && !cvg_command_is_foreign())
-		check_all_take_unstable_keys(rel);
 	if (key == NULL && !keyless)
 		key = take_dumped_options(rel, &reg);
 	if (!OidIsValid(reg.key_index) && !keyless)
@@ -477,7 +480,8 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 			cvg_refuse_outside(relid);
 		if (pasts == NULL)		/* else cvg_report_obstacles() has said it */
 			ereport(NOTICE,
-					(errmsg("table \"%s\" has no key, so its row states are stored in a column", RelationGetRelationName(rel)),
+					(errmsg("table \"%s\" has no key, so its row states are stored in a column",
+							RelationGetRelationName(rel)),
 					 errhint("The column is dropped when you add a primary key.")));
 		location = CVG_STATES_IN_COLUMN;
 		forced_column = true;
@@ -514,7 +518,8 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 bool
 cvg_replicate_table(Oid relid, const CvgPasts *pasts, bool is_sent)
 {
-	return replicate_table(relid, NULL, CVG_GRANULARITY_COLUMN, CVG_ON_DELETE_LWW, NULL, pasts, is_sent);
+	return replicate_table(relid, NULL, CVG_GRANULARITY_COLUMN, CVG_ON_DELETE_LWW, NULL, pasts,
+						   is_sent);
 }
 
 CVG_FUNCTION(replicate)
@@ -529,12 +534,17 @@ CVG_FUNCTION(replicate)
 	cvg_check_argument(fcinfo, 2, "granularity");
 	cvg_check_argument(fcinfo, 3, "on_delete");
 	relid = PG_GETARG_OID(0);
-	granularity = cvg_parse_choice("granularity", text_to_cstring(PG_GETARG_TEXT_PP(2)), cvg_granularities);
-	on_delete = cvg_parse_choice("on_delete", text_to_cstring(PG_GETARG_TEXT_PP(3)), cvg_delete_policies);
-	cvg_report_obstacles(list_make1_oid(relid), key, state == NULL ? cvg_default_state : CVG_STATES_IN_COLUMN);
+	granularity = cvg_parse_choice("granularity", text_to_cstring(PG_GETARG_TEXT_PP(2)),
+								   cvg_granularities);
+	on_delete = cvg_parse_choice("on_delete", text_to_cstring(PG_GETARG_TEXT_PP(3)),
+								 cvg_delete_policies);
+	cvg_report_obstacles(list_make1_oid(relid), key,
+						 state == NULL ? cvg_default_state : CVG_STATES_IN_COLUMN);
 	cvg_refuse_copies(list_make1_oid(relid));
-	cvg_announce_replicate(relid, key, cvg_granularities[granularity], cvg_delete_policies[on_delete], state);
-	if (replicate_table(relid, key, granularity, on_delete, state, cvg_past_ask(list_make1_oid(relid)), false))
+	cvg_announce_replicate(relid, key, cvg_granularities[granularity],
+						   cvg_delete_policies[on_delete], state);
+	if (replicate_table(relid, key, granularity, on_delete, state,
+						cvg_past_ask(list_make1_oid(relid)), false))
 		cvg_replicate_finish(list_make1_oid(relid));
 	PG_RETURN_VOID();
 }
@@ -583,8 +593,12 @@ cvg_unreplicate(Oid relid, bool announce)
 	bool		registered = cvg_registration_find(relid, &reg);
 	List	   *tree;
 
-	/* a table from a dump has our triggers, even if its row states were outside; a partition only inherits them */
-	if (!registered && (rel->rd_rel->relispartition || cvg_find_trigger(rel->trigdesc, CVG_TRIGGER_STAMP) == NULL))
+	/*
+	 * a table from a dump has our triggers, even if its row states were outside; a partition only
+	 * inherits them
+	 */
+	if (!registered &&
+		(rel->rd_rel->relispartition || cvg_find_trigger(rel->trigdesc, CVG_TRIGGER_STAMP) == NULL))
 		cvg_report_not_replicated(RelationGetRelationName(rel), NULL);
 	tree = cvg_table_tree(relid, AccessExclusiveLock);
 	cvg_check_no_dependents(relid, reg.key_index, "unreplicate");

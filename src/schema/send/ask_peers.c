@@ -29,7 +29,6 @@
 #include "node/catalog/origins.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/peer/branch_peers.h"
 #include "node/peer/conn.h"
 #include "node/shmem.h"
@@ -611,8 +610,6 @@ cvg_check_first_run(Oid tool, List *digests, List *relids)
 		Oid			relid = InvalidOid;
 		uint8		run;
 
-		if (!cvg_member_has(cvg_db(), peer->name, CVG_CAP_ASK_RUNS))
-			continue;
 		while ((run = ask_about_runs(peer, cvg_buf_slice(&request), relids, &relid)) ==
 			   IS_COMMITTING && strcmp(cvg_node_name, peer->name) < 0 &&
 			   !cvg_has_passed(began, GetCurrentTimestamp(), CVG_ANSWER_MS))

@@ -29,7 +29,6 @@
 #include "node/catalog/history.h"
 #include "node/catalog/recovery.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/stuck_entry.h"
 #include "node/sql/sql.h"
@@ -397,13 +396,9 @@ why_grant_stays(const GrantStmt *stmt)
 static const char *
 why_label_stays(const SecLabelStmt *stmt)
 {
-	char		laggard[CVG_NAME_LEN];
-
 	/* the provider can be left out only if ours is the only one */
 	if (stmt->provider == NULL || strcmp(stmt->provider, "pg_converge") == 0)
 		return "Each node has its own security labels for pg_converge.";
-	if (!cvg_all_have(cvg_db(), CVG_CAP_SECURITY_LABELS, laggard))
-		return psprintf("Node \"%s\" has yet to be upgraded.", laggard);
 	return NULL;
 }
 

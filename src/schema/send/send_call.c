@@ -23,7 +23,6 @@
 #include "node/catalog/history.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/stamps.h"
 #include "node/sql/sql.h"
@@ -167,7 +166,6 @@ cvg_announce_replicate(Oid relid, const char *key, const char *granularity,
 					   const char *on_delete, const char *state)
 {
 	char		kind = get_rel_relkind(relid);
-	char		laggard[CVG_NAME_LEN];
 	char	   *call;
 
 	/* the caller reports what is wrong */
@@ -179,8 +177,7 @@ cvg_announce_replicate(Oid relid, const char *key, const char *granularity,
 					quote_literal_cstr(cvg_qualified_name(relid)), named_argument("key", key),
 					named_argument("granularity", granularity),
 					named_argument("on_delete", on_delete), named_argument("state", state));
-	if (send_table_call(relid, call) && key == NULL &&
-		cvg_all_have(cvg_db(), CVG_CAP_EXACT_EMPTINESS, laggard))
+	if (send_table_call(relid, call) && key == NULL)
 		cvg_check_empty_on_peers(relid);
 }
 

@@ -42,7 +42,6 @@
 #include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/shmem/absence.h"
 #include "schema/notes/recreated.h"
 #include "schema/run/chosen_names.h"
@@ -259,32 +258,13 @@ is_sent_first(const CvgOutgoing *c)
 	return c->named && !only_adds(c->stmt);
 }
 
-/*
- * Does a command detach a partition that is to stay replicated?  Release 1.1.0 would make it local,
- * and then so do we.  A node that is away would not get the rows that it lacks there by a resync.
- */
+/* Does a command detach a partition that is to stay replicated? */
 static bool
 keeps_partition(const CvgOutgoing *c)
 {
-	Oid			partition = cvg_detached_by(c->stmt);
-	char		laggard[CVG_NAME_LEN];
-
-	if (c->why_local != NULL || !OidIsValid(partition) ||
-		!OidIsValid(cvg_registered_root(RangeVarGetRelid(((AlterTableStmt *) c->stmt)->relation,
-														 NoLock, true))))
-		return false;
-	if (cvg_all_have(cvg_db(), CVG_CAP_DETACHED_TABLES, laggard))
-		return true;
-	if (cvg_steps_passed_over() != NULL)
-		cvg_refuse_command(psprintf("Node \"%s\" has not been upgraded, and node \"%s\" takes no "
-									"part.", laggard, cvg_steps_passed_over()),
-						   "Upgrade all nodes first, or wait until all are connected.");
-	ereport(WARNING,
-			(errmsg("table \"%s\" will no longer be replicated", get_rel_name(partition)),
-			 errdetail("Node \"%s\" has not been upgraded.", laggard),
-			 errhint("Call converge.replicate(%s) before you write to it.",
-					 quote_literal_cstr(cvg_qualified_name(partition)))));
-	return false;
+	return c->why_local == NULL && OidIsValid(cvg_detached_by(c->stmt)) &&
+		OidIsValid(cvg_registered_root(RangeVarGetRelid(((AlterTableStmt *) c->stmt)->relation,
+														NoLock, true)));
 }
 
 bool

@@ -17,7 +17,6 @@
 
 #include "catalog/namespace.h"
 #include "node/catalog/roster.h"
-#include "node/catalog/versions.h"
 #include "node/shmem/node_clocks.h"
 #include "node/sql/sql.h"
 #include "schema/run/concurrent_refresh.h"
@@ -30,19 +29,6 @@
 #include "schema/send/send_call.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
-
-/* Return why the other nodes cannot refresh a view of this owner; its "why" is NULL if they can. */
-static CvgUnsent
-find_obstacle(Oid owner)
-{
-	char		laggard[CVG_NAME_LEN];
-
-	if (superuser_arg(owner) && !cvg_accepts_superusers())
-		return (CvgUnsent) {CVG_NO_CONSENT, cvg_superuser_hint()};
-	if (!cvg_all_have(cvg_db(), CVG_CAP_CONCURRENT_REFRESH, laggard))
-		return (CvgUnsent) {psprintf("Node \"%s\" has yet to be upgraded.", laggard)};
-	return (CvgUnsent) {0};
-}
 
 /* May this transaction have written to a table that a view reads? */
 static bool
@@ -63,7 +49,6 @@ cvg_send_concurrent_refresh(CvgUtility *u)
 	const RefreshMatViewStmt *stmt = castNode(RefreshMatViewStmt, u->statement->utilityStmt);
 	CvgSlice	seen = cvg_visible_clock(cvg_db());
 	ObjectAddress view = {RelationRelationId};
-	CvgUnsent	unsent;
 	const char *id;
 	bool		after_writes = follows_own_writes(RangeVarGetRelid(stmt->relation, NoLock, true));
 	int			nest = 0;
@@ -74,10 +59,9 @@ cvg_send_concurrent_refresh(CvgUtility *u)
 	if (!cvg_has_other_nodes() || !cvg_takes_writes(cvg_db()))
 		return;
 	view.objectId = RangeVarGetRelid(stmt->relation, NoLock, false);
-	unsent = find_obstacle(cvg_object_owner(&view));
-	if (unsent.why != NULL)
+	if (superuser_arg(cvg_object_owner(&view)) && !cvg_accepts_superusers())
 	{
-		cvg_report_local(unsent.why, unsent.hint);
+		cvg_report_local(CVG_NO_CONSENT, cvg_superuser_hint());
 		return;
 	}
 

@@ -31,7 +31,6 @@
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "replication/capture/capture.h"
@@ -270,7 +269,7 @@ static bool
 group_can_truncate(void)
 {
 	return cvg_own_state() == CVG_NODE_ACTIVE && cvg_own_branch() == NULL &&
-		cvg_takes_writes(cvg_db()) && cvg_all_have(cvg_db(), CVG_CAP_TRUNCATIONS, NULL);
+		cvg_takes_writes(cvg_db());
 }
 
 /* Utility hook step: send a large TRUNCATE as a whole, if all nodes can take it like that. */

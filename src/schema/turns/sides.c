@@ -25,7 +25,6 @@
 #include "node/catalog/members.h"
 #include "node/catalog/refusals.h"
 #include "node/catalog/replicated.h"
-#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/peer/conninfo.h"
 #include "node/peer/peer_list.h"
@@ -141,11 +140,8 @@ refuse(Oid relid, const CvgSideNode *missed)
 			 errmsg("cannot commit a migration that writes rows of table \"%s\" without node "
 					"\"%s\"",
 					get_rel_name(relid), missed->name),
-			 missed->is_bound ?
 			 errdetail("That node may run the same migration meanwhile, and the rows would be "
-					   "written twice.") :
-			 errdetail("That node runs an earlier release, which would not refuse to write the "
-					   "same rows again."),
+					   "written twice."),
 			 errhint("Run the migration when that node is back. If no other node will run it, "
 					 "set converge.ddl_consistency to \"one\".")));
 }
@@ -174,7 +170,7 @@ cvg_sides_before_commit(void)
 	members = cvg_members_get(db, &nmembers);
 	nodes = palloc_array(CvgSideNode, nmembers + 1);
 	nodes[n++] = (CvgSideNode) {
-		db->node_name,.is_present = true,.is_bound = true,
+		db->node_name,.is_present = true,
 		.counts = !cvg_stands_aside(db) && counts(db->node_name, CVG_STATUS_KNOWN)
 	};
 	for (CvgMemberSlot *m = members; m < members + nmembers; m++)
@@ -184,7 +180,6 @@ cvg_sides_before_commit(void)
 				(CvgSideNode) {m->node_name,
 							  .is_present = !list_member(cvg_turn_absent(),
 														 makeString(m->node_name)),
-							  .is_bound = cvg_member_has(db, m->node_name, CVG_CAP_ONE_SIDE),
 							  .counts = counts(m->node_name, m->status)};
 	}
 

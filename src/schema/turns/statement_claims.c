@@ -28,7 +28,6 @@
 #include "node/backend/replica_role.h"
 #include "node/backend/scope.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/turn_state.h"
 #include "parser/parse_type.h"
@@ -48,7 +47,6 @@
 #include "schema/turns/statement_locks.h"
 #include "schema/turns/turn.h"
 #include "steps.h"
-#include "storage/history/alter_type_using.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
 #include "storage/merge/crdt_column.h"
@@ -295,14 +293,13 @@ absent_writer(Oid relid)
 
 /*
  * ERROR if an ALTER COLUMN TYPE of a replicated table goes on without a node whose late writes
- * could not be converted.  Those of a CRDT column are reported when they arrive, so there the user
- * may overrule.
+ * to a CRDT column could not be converted.  They are reported when they arrive, so the user may
+ * overrule.
  */
 static void
 check_absent_writers(Oid relid, const AlterTableCmd *cmd)
 {
 	const char *absent = absent_writer(relid);
-	char		laggard[CVG_NAME_LEN];
 
 	if (absent != NULL && converts_crdt(relid, cmd))
 		ereport(cvg_ddl_level == CVG_LEVEL_ONE ? WARNING : ERROR,
@@ -312,15 +309,6 @@ check_absent_writers(Oid relid, const AlterTableCmd *cmd)
 				 errdetail("Updates of a CRDT value that arrive later cannot be converted."),
 				 errhint("If that node does not write to the column, converge.ddl_consistency = "
 						 "\"one\" allows the command.")));
-	if (absent != NULL && cvg_conversion_is_hidden(relid, cmd) &&
-		!cvg_all_have(cvg_db(), CVG_CAP_HIDDEN_CASTS, laggard))
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("cannot change the type of column \"%s\" without node \"%s\"",
-						cmd->name, absent),
-				 errdetail("Node \"%s\" runs an earlier release, which would not convert late "
-						   "values in the same way.", laggard),
-				 errhint("Run the command when all nodes take part, or are upgraded.")));
 }
 
 /* Call check_absent_writers() for each column that a command converts. */

@@ -11,9 +11,7 @@
 #include "node/catalog/descriptors.h"
 #include "node/catalog/history.h"
 #include "node/catalog/terms.h"
-#include "node/catalog/versions.h"
 #include "node/peer/branch_peers.h"
-#include "storage/log/attach.h"
 #include "storage/rows/row_filter.h"
 #include "storage/table/relcache.h"
 #include "utils/lsyscache.h"
@@ -26,8 +24,7 @@ cvg_caller_filter(void)
 	if (branch == NULL)
 		return CVG_ALL_ROWS;
 	cvg_terms_refresh();
-	return (CvgRowFilter) {pstrdup(branch),
-						  cvg_member_has(cvg_db(), branch, CVG_CAP_BARE_TOMBSTONES)};
+	return (CvgRowFilter) {pstrdup(branch)};
 }
 
 CvgRule
@@ -49,7 +46,7 @@ cvg_filter_tombstone(CvgRowFilter filter, CvgSlice state)
 {
 	CvgBuf		bare;
 
-	if (!filter.bares)
+	if (filter.branch == NULL)
 		return state;
 	cvg_buf_init(&bare);
 	cvg_rowstate_bare(state, &bare);

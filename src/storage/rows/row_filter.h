@@ -19,7 +19,6 @@
 typedef struct CvgRowFilter
 {
 	const char *branch;			/* whose subset passes; NULL: all rows do */
-	bool		bares;			/* it gets tombstones with bare states, and without images */
 } CvgRowFilter;
 
 /* The filter for rows that stay on this node. */
@@ -37,7 +36,7 @@ extern CvgRule cvg_filter_rule(CvgRowFilter filter, const CvgDescriptor *desc);
 /* Does a filter let the row with this key through?  The key is encoded as in a change. */
 extern bool cvg_filter_passes(CvgRowFilter filter, const CvgDescriptor *desc, CvgSlice key);
 
-/* Return the state of a tombstone as a filter shows it. */
+/* Return the state of a tombstone as a filter shows it: a branch gets it bare. */
 extern CvgSlice cvg_filter_tombstone(CvgRowFilter filter, CvgSlice state);
 
 /* Return the image of a quarantined row as a filter shows it: a branch gets no dropped columns. */

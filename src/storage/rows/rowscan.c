@@ -238,7 +238,7 @@ read_shelved(CvgRowScan *scan)
 	row->state = dead ? cvg_filter_tombstone(scan->filter, scan->shelved.state) :
 		scan->shelved.state;
 	if (scan->filter.branch != NULL)
-		scan->shelved.image = dead && scan->filter.bares ? cvg_slice(NULL, 0) :
+		scan->shelved.image = dead ? cvg_slice(NULL, 0) :
 			cvg_filter_image(scan->filter, row->info, scan->shelved.image);
 
 	/* a tombstone without an image says only that the row was deleted */
