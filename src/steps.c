@@ -47,6 +47,8 @@ static const CvgFinishStep before_commit[] = {
 	{cvg_large_objects_before_commit, CVG_ON_ROWS},
 	/* records the index that is built CONCURRENTLY */
 	{cvg_runner_before_commit, CVG_ON_DDL},
+	/* refuses a change of a table that its subscription could not follow */
+	{cvg_subscribers_before_commit, CVG_ON_DDL},
 	/* refuses to lose rows of a default partition */
 	{cvg_partitions_before_commit, CVG_ON_DDL},
 	/* refuses random values of added columns that others can compute */
@@ -381,6 +383,7 @@ static const needs_fmgr_hook_type watches_function[] = {
 	cvg_event_triggers_watches_function,
 	cvg_ids_watches_function,			/* only keeps it from being inlined */
 	cvg_held_statements_watches_function,	/* the same, if it reads a held table */
+	cvg_subscriber_watches_function,
 	NULL
 };
 
@@ -388,6 +391,7 @@ static const needs_fmgr_hook_type watches_function[] = {
 static const fmgr_hook_type function_call[] = {
 	cvg_event_triggers_function_call,	/* skips users' event triggers where they must not fire */
 	cvg_owner_function_call,			/* runs users' code with its owner's rights */
+	cvg_subscriber_function_call,		/* has a subscription's worker wait instead of failing */
 	NULL
 };
 
@@ -426,7 +430,8 @@ void
 cvg_steps_install(bool preloaded)
 {
 	static const CvgXactSteps transaction = {
-		before_commit, before_prepare, at_end, after_locks, subxact
+		before_commit, before_prepare, at_end, after_locks, subxact, cvg_subscriber_finishes,
+		cvg_subscriber_fails
 	};
 	static const CvgExecutorSteps executor = {
 		executor_start, executor_run, executor_finish, executor_end

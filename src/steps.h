@@ -29,6 +29,12 @@ extern void cvg_steps_install(bool preloaded);
  */
 #define CVG_HOT pg_attribute_hot
 
+/* in the worker of a subscription */
+extern void cvg_subscriber_finishes(bool prepares);
+extern void cvg_subscriber_fails(void);
+extern bool cvg_subscriber_watches_function(Oid function);
+extern void cvg_subscriber_function_call(FmgrHookEventType event, FmgrInfo *flinfo, Datum *private);
+
 /* before a commit or PREPARE TRANSACTION */
 extern void cvg_clients_before_commit(void);
 extern void cvg_labels_before_commit(void);
@@ -47,6 +53,7 @@ extern void cvg_triggers_before_commit(void);
 extern void cvg_unchanged_before_commit(void);
 extern void cvg_turn_before_commit(void);
 extern void cvg_sides_before_commit(void);
+extern void cvg_subscribers_before_commit(void);
 extern void cvg_migration_before_commit(void);
 extern void cvg_local_migrations_before_commit(void);
 extern void cvg_openings_before_commit(void);

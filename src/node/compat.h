@@ -153,6 +153,14 @@ cvg_all_options(int *n)
 #define cvg_scan_user(scan, rte)			((rte)->checkAsUser)
 #endif
 
+/* 16: parallel apply workers.  The leader of this process if it is one, or else InvalidPid. */
+#if PG_VERSION_NUM >= 160000
+#include "replication/logicallauncher.h"
+#define cvg_apply_leader_pid()				GetLeaderApplyWorkerPid(MyProcPid)
+#else
+#define cvg_apply_leader_pid()				InvalidPid
+#endif
+
 /* 16: the callbacks of tree walkers have parameters.  15 declares "()", which is none in C23. */
 #if PG_VERSION_NUM < 160000
 #define CVG_WALKER(f)						((bool (*) (void)) (pg_funcptr_t) (f))

@@ -229,7 +229,7 @@ for my $file (@c)
 			  if $layer =~ /^core/ && !grep { $name =~ $_ } @core_server;
 			push @libpq, "$file includes $name"
 			  if $name =~ m{^(libpq-fe|libpq-events|libpq/libpq-be-fe-helpers)\.h$}
-			  && $file !~ m{^src/node/peer/conn(ect|info|_duplex)?\.[ch]$};
+			  && $file !~ m{^src/node/peer/conn(ect|info|_duplex|_publisher)?\.[ch]$};
 		}
 	}
 	push @core_backend, "$file:$1"
@@ -298,6 +298,7 @@ my $around_transactions = join '|', qw(StartTransactionCommand CommitTransaction
   AbortOutOfAnyTransaction SetCurrentStatementStartTimestamp pgstat_report_activity pgstat_report_stat SPI_commit SPI_rollback);
 my %in_session = ('src/replication/serve/answer.c: SetCurrentStatementStartTimestamp' => 1, 'src/replication/serve/relay.c: SPI_commit' => 1,
 	'src/group/setup/dump_drops.c: SPI_commit' => 1,
+	(map { ("src/schema/turns/held_subscriptions.c: $_" => 1) } qw(StartTransactionCommand AbortCurrentTransaction AbortOutOfAnyTransaction)),
 	map { ("src/schema/send/unreturned_rows.c: ${_}TransactionCommand" => 1) } qw(Start Commit));
 my @own_way;
 for my $file (grep { $_ ne 'src/node/backend/worker_xact.c' } @c)

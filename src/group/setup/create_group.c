@@ -47,6 +47,7 @@
 #include "node/sql/sql.h"
 #include "schema/ids/ids.h"
 #include "schema/replicate/replicate.h"
+#include "schema/replicate/subscribers.h"
 #include "schema/send/send_call.h"
 #include "storage/log/attach.h"
 #include "storage/log/identity.h"
@@ -239,6 +240,24 @@ check_tables(CvgNewNode *node, const char *args)
 					 "\nTables can be left out with exclude => '{table,...}'." : "");
 }
 
+/* Add an obstacle for each subscription that could no longer write to these tables (Table *). */
+static void
+check_subscriptions(CvgNewNode *node, List *tables, bool keyless)
+{
+	List	   *relids = NIL;
+
+	foreach_ptr(Table, table, tables)
+	{
+		if (table->keyless == keyless)
+			relids = lappend_oid(relids, table->relid);
+	}
+	foreach_ptr(CvgUnfitSubscription, unfit,
+				cvg_unfit_subscriptions(relids, keyless ? CVG_SUBSCRIBED_SOON_KEYLESS :
+										CVG_SUBSCRIBED_SOON, NULL))
+		cvg_obstacle(node, "Subscription \"%s\" could not write to table %s. %s %s", unfit->name,
+					 cvg_qualified_name(unfit->relid), unfit->detail, unfit->hint);
+}
+
 /*
  * Add an obstacle unless the node can have a sequence offset in the range.  It keeps one that it
  * has.
@@ -282,6 +301,8 @@ check_all(CvgNewNode *node, const char *args, int id_shares, List *tables)
 	check_names(node, args);
 	check_lock_space(node, tables);
 	check_tables(node, args);
+	check_subscriptions(node, tables, true);
+	check_subscriptions(node, tables, false);
 	cvg_refuse_if_obstacles(node, "create a group");
 }
 

@@ -10,6 +10,7 @@
 #include "node/compat.h"
 
 #include "node/backend/transaction.h"
+#include "replication/logicalworker.h"
 #include "utils/resowner.h"
 
 static const CvgXactSteps *steps = NULL;
@@ -29,6 +30,23 @@ run_finish_steps(const CvgFinishStep *step)
 			step->run();
 	}
 	cvg_steps_done();
+}
+
+/* Run such a list in the worker of a subscription. */
+static pg_noinline void
+finish_for_subscriber(const CvgFinishStep *step)
+{
+	PG_TRY();
+	{
+		steps->subscriber_finishes(step == steps->before_prepare);
+		run_finish_steps(step);
+	}
+	PG_CATCH();
+	{
+		steps->subscriber_fails();
+		PG_RE_THROW();
+	}
+	PG_END_TRY();
 }
 
 /* Run the steps for the end of a transaction.  What they arm also counts for the next one. */
@@ -54,13 +72,17 @@ run_end_steps(CvgXactEnd end)
 static pg_attribute_hot void
 xact_callback(XactEvent event, void *arg)
 {
+	const CvgFinishStep *finish;
+
 	switch (event)
 	{
 		case XACT_EVENT_PRE_COMMIT:
-			run_finish_steps(steps->before_commit);
-			break;
 		case XACT_EVENT_PRE_PREPARE:
-			run_finish_steps(steps->before_prepare);
+			finish = event == XACT_EVENT_PRE_COMMIT ? steps->before_commit : steps->before_prepare;
+			if (unlikely(IsLogicalWorker()))
+				finish_for_subscriber(finish);
+			else
+				run_finish_steps(finish);
 			break;
 		case XACT_EVENT_COMMIT:
 			run_end_steps(CVG_COMMITTED);

@@ -66,6 +66,13 @@ typedef struct CvgXactSteps
 
 	/* A subtransaction starts, commits or aborts. */
 	const CvgSubxactStep *subxact;
+
+	/*
+	 * In the worker of a subscription, the first comes before the steps for a commit or PREPARE
+	 * TRANSACTION.  The second is called while an error of those is being handled.
+	 */
+	void		(*subscriber_finishes) (bool prepares);
+	void		(*subscriber_fails) (void);
 } CvgXactSteps;
 
 /* Register the callbacks.  Call once, from _PG_init(). */

@@ -12,6 +12,8 @@
  * nor for one that a subscription of this node already writes to.  A subscription that keeps its
  * rows on this node does the same with its further tables.
  *
+ * A subscription that could not work is refused (schema/replicate/subscribers.c).
+ *
  * If the subscription comes first, cvg_pass_on_subscriptions() decides when its table is
  * replicated.
  *
@@ -25,6 +27,7 @@
 #include "node/catalog/terms.h"
 #include "node/sql/sql.h"
 #include "schema/ddl/ddl.h"
+#include "schema/replicate/subscribers.h"
 #include "schema/send/peer_objects.h"
 #include "storage/log/identity.h"
 #include "utils/builtins.h"
@@ -91,14 +94,12 @@ ask_peers(List *tables, CvgAbility ability)
 	return sought;
 }
 
-void
-cvg_subscription_changed(Node *stmt)
+/* Have the rows of the statement's new tables passed on, unless another node subscribes too. */
+static void
+decide_capture(Node *stmt)
 {
-	List	   *tables;
+	List	   *tables = cvg_trusted_rows(tables_query, "O", cvg_registered_tables());
 
-	if (!cvg_has_own_name() || cvg_own_branch() != NULL)
-		return;
-	tables = cvg_trusted_rows(tables_query, "O", cvg_registered_tables());
 	foreach_ptr(CvgSought, table, ask_peers(tables, CVG_CAN_FIND_UNCAPTURED))
 	{
 		if (table->missing_on != NULL)
@@ -116,5 +117,50 @@ cvg_subscription_changed(Node *stmt)
 							table->unknown_on));
 		(void) cvg_trusted_sql("SELECT converge.capture_subscriptions($1)", "o",
 							   table->address.objectId);
+	}
+}
+
+/*
+ * Return the replicated tables (OIDs) for which a statement may have made its subscription unfit.
+ * Other statements must be allowed, since they may be the way out.
+ */
+static List *
+affected_tables(Node *stmt, const char *name)
+{
+	List	   *relids = NIL;
+	bool		all = false;
+
+	if (IsA(stmt, AlterSubscriptionStmt))
+	{
+		foreach_node(DefElem, option, ((AlterSubscriptionStmt *) stmt)->options)
+			all |= strcmp(option->defname, "two_phase") == 0 && defGetBoolean(option);
+	}
+	foreach_ptr(CvgColumnText, row,
+				cvg_trusted_rows("SELECT coalesce(pg_partition_root(srrelid)::oid, srrelid)"
+								 " FROM pg_subscription_rel l JOIN pg_subscription s"
+								 "   ON s.oid = srsubid AND subname = $1"
+								 " WHERE $2 OR age(l.xmin) = 0", "sb", name, all))
+		relids = lappend_oid(relids, atooid(row[0]));
+	return relids;
+}
+
+void
+cvg_subscription_changed(Node *stmt)
+{
+	const char *name = IsA(stmt, CreateSubscriptionStmt) ?
+		((CreateSubscriptionStmt *) stmt)->subname :
+		IsA(stmt, AlterSubscriptionStmt) ? ((AlterSubscriptionStmt *) stmt)->subname :
+										   NULL;
+
+	if (!cvg_has_own_name() || name == NULL)
+		return;
+	if (cvg_own_branch() == NULL)
+		decide_capture(stmt);
+	foreach_ptr(CvgUnfitSubscription, unfit,
+				cvg_unfit_subscriptions(affected_tables(stmt, name), CVG_SUBSCRIBED_AS_THEY_ARE,
+										name))
+	{
+		drop_new_slot(stmt);
+		cvg_refuse_subscription(unfit);
 	}
 }

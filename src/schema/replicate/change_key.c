@@ -46,6 +46,7 @@
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
 #include "schema/replicate/split_tables.h"
+#include "schema/replicate/subscribers.h"
 #include "schema/replicate/table_check.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
@@ -95,6 +96,7 @@ set_key(Oid relid, Oid index)
 	cvg_history_note(rel);
 	table_close(rel, NoLock);
 	cvg_key_columns_changed(relid);
+	cvg_check_subscribers_later(relid);
 	cvg_invalidate_tree(relid);
 }
 

@@ -40,6 +40,7 @@
 #include "parser/parser.h"
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
+#include "schema/replicate/subscribers.h"
 #include "schema/run/run_command.h"
 #include "schema/send/send_call.h"
 #include "storage/lmgr.h"
@@ -164,6 +165,7 @@ create_triggers(List *tree, CreateTrigStmt *stamp)
 {
 	Oid			relid = linitial_oid(tree);
 
+	cvg_check_subscribers_later(relid);
 	create_trigger(stamp, relid, TRIGGER_FIRES_ALWAYS);
 	create_capture_trigger(relid, TRIGGER_FIRES_ALWAYS);
 	create_truncate_triggers(tree, TRIGGER_FIRES_ALWAYS);

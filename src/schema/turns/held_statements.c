@@ -23,7 +23,8 @@
  * The stored holds of a key barrier (core/schema/key_barrier.h) make writers wait in the same way.
  *
  * A write that has had no chance to wait, such as one by C code, fails when it is captured for the
- * change log.  That check is what a hold relies on.
+ * change log.  That check is what a hold relies on.  The worker of a subscription then rolls back
+ * and waits (held_subscriptions.c).
  *
  *-------------------------------------------------------------------------
  */
@@ -78,6 +79,9 @@ typedef struct BlockingHold
 
 /* The held relations that this transaction may go on using; in TopTransactionContext. */
 static List *admitted = NIL;
+
+/* The table for which cvg_holds_check() was called last. */
+static Oid	checked_last = InvalidOid;
 
 /* ----------------------------------------------------------------
  *		Who may go on
@@ -314,9 +318,16 @@ writes_to(Oid partition)
 	return false;
 }
 
+Oid
+cvg_table_checked_last(void)
+{
+	return checked_last;
+}
+
 bool
 cvg_holds_check(Oid rootid)
 {
+	checked_last = rootid;
 	check_write(rootid);
 	foreach_oid(partition, cvg_held_partitions_of(rootid))
 	{

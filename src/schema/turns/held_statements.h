@@ -16,6 +16,9 @@ extern bool cvg_obeys_holds(bool writes);
 /* Return the OIDs of the partitions of a table, at any depth, that have holds of their own. */
 extern List *cvg_held_partitions_of(Oid relid);
 
+/* Return the table whose writes this process has last checked against holds, or InvalidOid. */
+extern Oid	cvg_table_checked_last(void);
+
 /* Options of cvg_await_holds(). */
 #define CVG_HELD_NOWAIT		0x01	/* ERROR instead of waiting */
 #define CVG_HELD_RUNS		0x02	/* the statement has started, and keeps its snapshot */
