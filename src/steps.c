@@ -218,6 +218,7 @@ static const CvgUtilityStep utility_steps[] = {
 	cvg_maintenance_utility,			/* notices indexes that become valid */
 	cvg_label_guards_utility,			/* protects labels; labels a table that is attached */
 	cvg_auto_ddl_utility,				/* sends DDL to the other nodes */
+	cvg_unfinished_detach_utility,		/* keeps migrations from missing a hidden partition */
 	cvg_label_names_utility,			/* keeps the triggers of labels right */
 	cvg_outdated_views_utility,			/* keeps a migration from reading an outdated view */
 	cvg_local_migrations_utility,		/* notes DDL that each node has to run */

@@ -165,6 +165,7 @@ extern void cvg_resync_utility(CvgUtility *u);
 extern void cvg_ids_utility(CvgUtility *u);
 extern void cvg_reasons_utility(CvgUtility *u);
 extern void cvg_keys_utility(CvgUtility *u);
+extern void cvg_unfinished_detach_utility(CvgUtility *u);
 extern void cvg_bounds_utility(CvgUtility *u);
 extern void cvg_deferred_checks_utility(CvgUtility *u);
 extern void cvg_protect_utility(CvgUtility *u);

@@ -20,9 +20,9 @@
 #include "node/compat.h"
 
 #include "access/xact.h"
-#include "catalog/partition.h"
 #include "catalog/pg_type.h"
 #include "node/catalog/branch_users.h"
+#include "node/catalog/replicated.h"
 #include "node/sql/sql.h"
 #include "shards/host.h"
 #include "shards/router.h"
@@ -176,7 +176,7 @@ note_side_effects(const PlannedStmt *plan)
 		if (rte->rtekind == RTE_RELATION && rte->rellockmode >= RowExclusiveLock)
 		{
 			Oid			root = get_rel_relispartition(rte->relid) ?
-				llast_oid(get_partition_ancestors(rte->relid)) : rte->relid;
+				llast_oid(cvg_ancestors(rte->relid)) : rte->relid;
 			MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
 
 			side_effects = list_append_unique_oid(side_effects, root);

@@ -45,6 +45,7 @@
 #include "replication/branch/standby.h"
 #include "replication/serve/requester.h"
 #include "replication/serve/serve.h"
+#include "schema/run/background.h"
 #include "storage/log/changelog.h"
 #include "storage/rows/rowscan.h"
 #include "utils/builtins.h"
@@ -573,6 +574,7 @@ begin_answer(Answer *a, CvgSlice request)
 
 	/* refuse if changes were set aside after errors: our progress has them, our rows do not */
 	cvg_change_quarantine_check_empty(a->db);
+	cvg_background_check_copy();
 	if (a->wants_tail && a->filter.branch == NULL)
 		cvg_tail_queue_all(a->db, a->snapshot, &a->start, &a->last);
 	queue_unapplied(a);

@@ -43,6 +43,7 @@
 #include "replication/reports/reports.h"
 #include "replication/serve/serve.h"
 #include "schema/history/history.h"
+#include "schema/run/background.h"
 #include "storage/bufmgr.h"
 #include "storage/log/changelog.h"
 #include "storage/log/identity.h"
@@ -528,6 +529,7 @@ queue_start(Copy *copy, int64 last_seq)
 
 	/* refuse if changes were set aside after errors: our progress has them, our rows do not */
 	cvg_change_quarantine_check_empty(copy->db);
+	cvg_background_check_copy();
 	cvg_join_start_encode(&copy->start, &buf);
 	cvg_message_put(&copy->ready, &buf);
 	return horizon;

@@ -534,12 +534,16 @@ run_concurrently(void *arg)
 	role = cvg_command_role(&command, s.stmt, cvg_accept_ddl);
 	if ((detach = cvg_concurrent_detach(s.stmt)) != NULL)
 	{
-		bool		begun = cvg_is_detaching(job.relid);
+		bool		begun = OidIsValid(cvg_detached_by(s.stmt)) &&
+			cvg_leaving_partition(job.relid) == cvg_detached_by(s.stmt);
 
-		/* an earlier attempt may have left the partition half detached */
+		/* an earlier attempt, or a user of this node, may have left the partition half detached */
 		detach->subtype = begun ? AT_DetachPartitionFinalize : AT_DetachPartition;
 		castNode(PartitionCmd, detach->def)->concurrent = !begun;
 		table = cvg_detaching(cvg_detached_by(s.stmt), job.relid, true);
+		table.hidden_by = !begun ? ReadNextTransactionId() :
+			atooid(cvg_trusted_text("SELECT xmin FROM pg_inherits WHERE inhrelid = $1", "o",
+									table.relid));
 	}
 	cvg_command_begins(&command, NULL);
 	run_as(role, &s);
@@ -619,6 +623,9 @@ handle_error(ErrorData *error)
 	bool		is_postponed = job.seen == CVG_PENDING_POSTPONED;
 	bool		again = attempt(drop_invalid_index) != NULL ||
 		(is_postponed ? cvg_view_may_retry(error) : cvg_command_may_retry(error));
+
+	/* a DETACH cannot be given up: the partition stays hidden, and rows will come for it */
+	again |= job.detaches && error->sqlerrcode == ERRCODE_QUERY_CANCELED;
 
 	/* rows violate the new index, and only a single transaction can quarantine them */
 	if (job.concurrent &&

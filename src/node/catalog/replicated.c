@@ -18,10 +18,10 @@
  */
 #include "node/compat.h"
 
+#include "access/genam.h"
 #include "access/htup_details.h"
 #include "access/table.h"
 #include "access/xact.h"
-#include "catalog/partition.h"
 #include "catalog/pg_index.h"
 #include "catalog/pg_inherits.h"
 #include "catalog/pg_type.h"
@@ -34,6 +34,7 @@
 #include "storage/lmgr.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
+#include "utils/fmgroids.h"
 #include "utils/lsyscache.h"
 #include "utils/syscache.h"
 #include "utils/timestamp.h"
@@ -276,14 +277,42 @@ cvg_registered_since(Oid relid)
 	return since;
 }
 
+/* Return the parent of a partition, or InvalidOid if it has just been detached. */
+static Oid
+parent_of(Oid partition)
+{
+	Relation	inherits = table_open(InheritsRelationId, AccessShareLock);
+	Oid			parent = InvalidOid;
+	ScanKeyData key;
+	SysScanDesc scan;
+	HeapTuple	tuple;
+
+	ScanKeyInit(&key, Anum_pg_inherits_inhrelid, BTEqualStrategyNumber, F_OIDEQ,
+				ObjectIdGetDatum(partition));
+	scan = systable_beginscan(inherits, InheritsRelidSeqnoIndexId, true, NULL, 1, &key);
+	if (HeapTupleIsValid(tuple = systable_getnext(scan)))
+		parent = ((Form_pg_inherits) GETSTRUCT(tuple))->inhparent;
+	systable_endscan(scan);
+	table_close(inherits, AccessShareLock);
+	return parent;
+}
+
+List *
+cvg_ancestors(Oid relid)
+{
+	List	   *ancestors = NIL;
+
+	while (get_rel_relispartition(relid) && OidIsValid(relid = parent_of(relid)))
+		ancestors = lappend_oid(ancestors, relid);
+	return ancestors;
+}
+
 Oid
 cvg_registration_of(Oid relid, CvgRegistration *reg)
 {
 	if (cvg_registration_find(relid, reg))
 		return relid;
-	if (!get_rel_relispartition(relid))
-		return InvalidOid;
-	foreach_oid(ancestor, get_partition_ancestors(relid))
+	foreach_oid(ancestor, cvg_ancestors(relid))
 	{
 		if (cvg_registration_find(ancestor, reg))
 			return ancestor;
@@ -301,8 +330,20 @@ is_partitioned(Oid relid)
 List *
 cvg_table_tree(Oid relid, LOCKMODE lockmode)
 {
-	return is_partitioned(relid) ? find_all_inheritors(relid, lockmode, NULL) :
-								   list_make1_oid(relid);
+	List	   *tree = list_make1_oid(relid);
+
+	/* the list grows as we go */
+	foreach_oid(parent, tree)
+	{
+		foreach_oid(child, !is_partitioned(parent) ? NIL :
+					find_inheritance_children_extended(parent, false, lockmode, NULL, NULL))
+		{
+			/* its DETACH may have ended while we waited for the lock */
+			if (get_rel_relispartition(child))
+				tree = lappend_oid(tree, child);
+		}
+	}
+	return tree;
 }
 
 List *

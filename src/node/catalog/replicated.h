@@ -79,6 +79,14 @@ extern TimestampTz cvg_registered_since(Oid relid);
  */
 extern Oid	cvg_registration_of(Oid relid, CvgRegistration *reg);
 
+/*
+ * Return the OIDs of the tables above a partition, the root last; NIL for another relation.
+ *
+ * Here and in all of this file, a partition belongs to its table until a DETACH CONCURRENTLY has
+ * ended, although the server hides it from the first commit on (schema/ddl/unfinished_detach.c).
+ */
+extern List *cvg_ancestors(Oid relid);
+
 /* Return the replicated table that a relation is, or is a partition of; or InvalidOid. */
 static inline Oid
 cvg_registered_root(Oid relid)
@@ -104,7 +112,7 @@ extern List *cvg_inheritance_tree(Oid relid);
 
 /*
  * Return the FROM item for the rows of cvg_table_tree(): the qualified name of a table, with ONLY
- * unless it is partitioned.
+ * unless it is partitioned.  A query does not see a partition that is being detached.
  */
 extern char *cvg_own_rows(Oid relid);
 

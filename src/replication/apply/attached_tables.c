@@ -17,7 +17,6 @@
  */
 #include "node/compat.h"
 
-#include "catalog/partition.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
@@ -80,7 +79,7 @@ cvg_change_fits_partition(CvgApply *ap, CvgMap *map)
 	nest = cvg_store_codec_enter(store);
 	if (cvg_rel_try_key(store->info, ap->change.key, key.values) == NULL)
 		leaf = RelationGetRelid(cvg_store_route(store, key.values, NULL)->rel);
-	fits = leaf == map->partition || list_member_oid(get_partition_ancestors(leaf), map->partition);
+	fits = leaf == map->partition || list_member_oid(cvg_ancestors(leaf), map->partition);
 	cvg_codec_leave(nest);
 	MemoryContextSwitchTo(old);
 	MemoryContextReset(ap->row_mcxt);

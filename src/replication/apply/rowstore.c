@@ -27,13 +27,15 @@
 
 #include "access/table.h"
 #include "access/xact.h"
-#include "catalog/pg_inherits.h"
 #include "catalog/pg_trigger.h"
 #include "executor/execPartition.h"
 #include "node/backend/errors.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/doubts.h"
 #include "node/catalog/meta.h"
+#include "node/catalog/pending_commands.h"
+#include "node/catalog/replicated.h"
+#include "partitioning/partdesc.h"
 #include "replication/apply/apply.h"
 #include "replication/apply/index_check.h"
 #include "replication/apply/rowstore.h"
@@ -287,6 +289,7 @@ static CvgTarget *
 leaf_target(CvgStore *store, Oid relid)
 {
 	MemoryContext old;
+	Relation	leaf;
 
 	if (store->last_target != NULL && RelationGetRelid(store->last_target->rel) == relid)
 		return store->last_target;
@@ -295,8 +298,14 @@ leaf_target(CvgStore *store, Oid relid)
 		if (RelationGetRelid(target->rel) == relid)
 			return store->last_target = target;
 	}
+	leaf = table_open(relid, RowExclusiveLock);
+	if (cvg_rel(leaf) == NULL || cvg_rel(leaf)->rootid != store->relid)
+		ereport(ERROR,
+				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
+				 errmsg("partition \"%s\" was detached concurrently",
+						RelationGetRelationName(leaf))));
 	old = MemoryContextSwitchTo(store->mcxt);
-	store->last_target = open_target(store, table_open(relid, RowExclusiveLock));
+	store->last_target = open_target(store, leaf);
 	MemoryContextSwitchTo(old);
 	return store->last_target;
 }
@@ -333,6 +342,25 @@ typedef struct Search
 	Oid			leaf;
 } Search;
 
+/*
+ * Does a partition that is being detached still take rows?  It does on the node that issues the
+ * command, since the others have yet to hear of that.  A node that runs their command has heard.
+ */
+static bool
+routes_to_leaving(CvgStore *store)
+{
+	if (store->knows_leaving)
+		return store->routes_to_leaving;
+	store->routes_to_leaving = true;
+	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
+	{
+		if (pending->detaches && cvg_registered_root(pending->relid) == store->relid)
+			store->routes_to_leaving = false;
+	}
+	store->knows_leaving = true;
+	return store->routes_to_leaving;
+}
+
 /* Whatever routing opens belongs to the subtransaction, so the store's own routing must not be used. */
 static void
 search_partition(void *arg)
@@ -340,6 +368,9 @@ search_partition(void *arg)
 	Search	   *search = arg;
 	CvgStore	once = {.rel = search->store->rel,.estate = cvg_create_estate(search->store->rel)};
 
+	if (routes_to_leaving(search->store))
+		once.estate->es_partition_directory =
+			CreatePartitionDirectory(once.estate->es_query_cxt, false);
 	open_routing(&once);
 	search->leaf = find_partition(&once, search->store->root_slot);
 	close_executor(&once);
@@ -571,7 +602,7 @@ cvg_row_find_birth(CvgStore *store, CvgSlice birth)
 {
 	CvgKey		key = {.bytes = birth};
 	Datum		value = cvg_varlena_copy(birth);
-	List	   *tree = store->plain != NULL ? NIL : find_all_inheritors(store->relid, RowExclusiveLock, NULL);
+	List	   *tree = store->plain != NULL ? NIL : cvg_table_tree(store->relid, RowExclusiveLock);
 
 	/* it may be in any partition, and one may have been attached since the last row */
 	if (!equal(tree, store->opened))

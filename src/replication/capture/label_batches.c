@@ -12,11 +12,11 @@
 
 #include "access/genam.h"
 #include "access/xact.h"
-#include "catalog/partition.h"
 #include "executor/spi.h"
 #include "node/backend/arming.h"
 #include "node/backend/relcache_watch.h"
 #include "node/backend/transaction_list.h"
+#include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
 #include "replication/capture/label_batches.h"
 #include "replication/capture/labels.h"
@@ -339,7 +339,7 @@ cvg_relabel_children(Relation rel, TupleTableSlot *before, TupleTableSlot *after
 		return;
 
 	/* a parent may have been attached to another table since it got its children */
-	foreach_oid(parent, lcons_oid(relid, relid != info->rootid ? get_partition_ancestors(relid) :
+	foreach_oid(parent, lcons_oid(relid, relid != info->rootid ? cvg_ancestors(relid) :
 								  NIL))
 	{
 		List	   *columns = known_parent(parent)->columns;

@@ -36,6 +36,7 @@
 #include "access/xact.h"
 #include "catalog/objectaccess.h"
 #include "catalog/partition.h"
+#include "catalog/pg_inherits.h"
 #include "commands/trigger.h"
 #include "node/backend/errors.h"
 #include "node/backend/scope.h"
@@ -55,6 +56,7 @@
 #include "schema/notes/removed_partitions.h"
 #include "schema/run/background.h"
 #include "steps.h"
+#include "storage/lmgr.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
 #include "storage/quarantine/takers.h"
@@ -453,7 +455,11 @@ cvg_partition_removed_arrived(const CvgNote *note)
 
 	/* the rows that other nodes log again for this note must not reach the old partition here */
 	cvg_background_check_table(root, true);
-	tree = cvg_lock_table_tree(root, AccessShareLock);
+
+	/* this leaves out a partition that is being detached, whose rows are about to go with it */
+	LockRelationOid(root, AccessShareLock);
+	tree = get_rel_relkind(root) == RELKIND_PARTITIONED_TABLE ?
+		find_all_inheritors(root, AccessShareLock, NULL) : list_make1_oid(root);
 	if (cvg_rel_by_oid(root) == NULL)
 		return NULL;
 

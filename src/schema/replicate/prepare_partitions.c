@@ -22,9 +22,9 @@
 #include "access/relation.h"
 #include "access/xact.h"
 #include "catalog/indexing.h"
-#include "catalog/partition.h"
 #include "catalog/pg_trigger.h"
 #include "commands/trigger.h"
+#include "node/catalog/replicated.h"
 #include "schema/history/history.h"
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
@@ -107,7 +107,7 @@ cvg_prepare_member(Oid root, Oid member)
 
 	if (rel == NULL)
 		return;
-	ancestors = rel->rd_rel->relispartition ? get_partition_ancestors(member) : NIL;
+	ancestors = cvg_ancestors(member);
 	foreach_ptr(char, name,
 				(ancestors != NIL ? llast_oid(ancestors) : member) == root ? CVG_OWN_TRIGGERS : NIL)
 	{

@@ -15,11 +15,11 @@
 #include "access/relation.h"
 #include "catalog/catalog.h"
 #include "catalog/namespace.h"
-#include "catalog/partition.h"
 #include "catalog/pg_class.h"
 #include "catalog/pg_trigger.h"
 #include "commands/trigger.h"
 #include "node/backend/errors.h"
+#include "node/catalog/replicated.h"
 #include "replication/capture/capture.h"
 #include "schema/replicate/table_check.h"
 #include "storage/merge/crdt_column.h"
@@ -72,7 +72,7 @@ cvg_check_root(Relation rel)
 		ereport(ERROR,
 				(errcode(ERRCODE_WRONG_OBJECT_TYPE),
 				 errmsg("cannot replicate partition \"%s\" on its own", name),
-				 errhint("Replicate the partitioned table %s.", cvg_qualified_name(llast_oid(get_partition_ancestors(relid))))));
+				 errhint("Replicate the partitioned table %s.", cvg_qualified_name(llast_oid(cvg_ancestors(relid))))));
 	if (OidIsValid(rel->rd_rel->reloftype))
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),

@@ -26,16 +26,16 @@
  * this node wait in the same way (schema/turns/statement_claims.c).
  *
  * A pending command has no result and does not count as seen, so a node that is copied from this
- * one meanwhile runs it itself.
+ * one meanwhile runs it itself.  Only a DETACH makes the copy wait.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
 #include "access/xact.h"
-#include "catalog/partition.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/pending_commands.h"
+#include "node/catalog/replicated.h"
 #include "node/guc.h"
 #include "node/shmem/manager_state.h"
 #include "node/shmem/node_clocks.h"
@@ -86,12 +86,14 @@ cvg_concurrent_detach(Node *stmt)
 		NULL;
 }
 
-bool
-cvg_is_detaching(Oid relid)
+Oid
+cvg_leaving_partition(Oid relid)
 {
-	return get_rel_relkind(relid) == RELKIND_PARTITIONED_TABLE &&
-		cvg_trusted_sql("SELECT FROM pg_inherits WHERE inhparent = $1 AND inhdetachpending", "o",
-						relid) > 0;
+	char	   *partition = get_rel_relkind(relid) != RELKIND_PARTITIONED_TABLE ? NULL :
+		cvg_trusted_text("SELECT max(inhrelid) FROM pg_inherits"
+						 " WHERE inhparent = $1 AND inhdetachpending", "o", relid);
+
+	return partition != NULL ? atooid(partition) : InvalidOid;
 }
 
 /* Is the statement an ALTER TABLE whose subcommands are all VALIDATE CONSTRAINT? */
@@ -143,7 +145,7 @@ find_relations(CvgPendingCommand *pending, Node *stmt)
 
 	/* commands reach a table through its parents, and a partition has to leave before it is used */
 	foreach_oid(relid, list_concat(find_all_inheritors(pending->relid, NoLock, NULL),
-								   get_partition_ancestors(pending->relid)))
+								   cvg_ancestors(pending->relid)))
 	{
 		if (get_rel_name(relid) != NULL)
 			pending->names = lappend(pending->names, get_rel_name(relid));
@@ -318,8 +320,18 @@ cvg_background_check_table(Oid relid, bool routing)
 	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
 	{
 		if (OidIsValid(pending->relid) && cvg_registered_root(pending->relid) == relid &&
-			(!routing || (pending->detaches && !cvg_is_detaching(pending->relid))))
+			(!routing || (pending->detaches && !OidIsValid(cvg_leaving_partition(pending->relid)))))
 			require_finished(pending);
+	}
+}
+
+void
+cvg_background_check_copy(void)
+{
+	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
+	{
+		if (pending->detaches)
+			cvg_background_report(pending);
 	}
 }
 
@@ -589,11 +601,15 @@ cvg_background_take(const CvgCommand *command, CvgRunFn run, bool resyncing, boo
 			return false;
 	}
 
-	/* a resync brings the rows as they are after a DETACH, so the DETACH cannot be put off */
+	/*
+	 * A DETACH cannot be put off if rows of the detached table follow.  They do in a resync, and
+	 * after a FINALIZE, which a node of 2.0.0 sends as it is.
+	 */
 	else if (is_switch ? !switch_has_to_wait(&a) :
 			 !cvg_belongs_in_background(a.stmt) || is_contested(command) ||
 			 IsA(a.stmt, RefreshMatViewStmt) ||
-			 (resyncing && cvg_concurrent_detach(a.stmt) != NULL))
+			 (cvg_concurrent_detach(a.stmt) != NULL &&
+			  (resyncing || (has_rows && !cvg_command_is_concurrent(a.stmt)))))
 	{
 		require_dependencies(a.stmt, command->text, command->id);
 		return false;

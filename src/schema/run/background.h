@@ -21,8 +21,8 @@
  */
 extern AlterTableCmd *cvg_concurrent_detach(Node *stmt);
 
-/* Has a partition of this table begun to be detached concurrently? */
-extern bool cvg_is_detaching(Oid relid);
+/* Return the partition of a table that has begun to be detached concurrently, or InvalidOid. */
+extern Oid	cvg_leaving_partition(Oid relid);
 
 /* Is the statement of a kind that the background worker runs? */
 extern bool cvg_belongs_in_background(Node *stmt);
@@ -53,6 +53,13 @@ extern void cvg_background_announce_refresh(void);
  * are still routed to its partition.
  */
 extern void cvg_background_check_table(Oid relid, bool routing);
+
+/*
+ * Raise ERRCODE_LOCK_NOT_AVAILABLE while a DETACH is pending.  A node that copies our rows would
+ * run it first, and then get the partition's rows as those of the parent.  Call with the tables
+ * locked.
+ */
+extern void cvg_background_check_copy(void);
 
 /*
  * Make a user's statement wait until it depends on no pending command.  Raises

@@ -16,6 +16,7 @@
  */
 #include "node/compat.h"
 
+#include "access/sysattr.h"
 #include "access/table.h"
 #include "access/xact.h"
 #include "node/backend/scope.h"
@@ -47,6 +48,7 @@ typedef struct Detached
 	const CvgPartitionBounds *bounds;	/* NULL if this node has detached it earlier, by itself */
 	CvgUnseen	unseen;
 	Relation	leaf;			/* being read */
+	TransactionId hidden_by;	/* see CvgDetaching */
 	bool		has_taken;		/* other nodes may have copies of its rows in the root */
 } Detached;
 
@@ -73,6 +75,17 @@ is_new_row(Detached *d, CvgSlice state)
 	return is_new;
 }
 
+/* Was a row written while the server hid its partition, and so under the partition's own name? */
+static bool
+was_written_in_hiding(const Detached *d, TupleTableSlot *slot)
+{
+	bool		isnull;
+
+	return TransactionIdIsValid(d->hidden_by) &&
+		TransactionIdFollowsOrEquals(DatumGetTransactionId(
+			slot_getsysattr(slot, MinTransactionIdAttributeNumber, &isnull)), d->hidden_by);
+}
+
 /*
  * Log a row of a detached table again if it has an unseen write, or remove it if it is new, and its
  * former table has quarantined it.  A resync leaves that out for rows that its peer has, which come
@@ -90,7 +103,7 @@ send_if_unseen(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	if (state.len == 0 || !cvg_has_unseen_write(&d->unseen, state, true, &dot))
 		return true;
 	cvg_key_of_row(rel, slot, state, &key);
-	if (OidIsValid(d->root) && is_new_row(d, state) &&
+	if (OidIsValid(d->root) && is_new_row(d, state) && !was_written_in_hiding(d, slot) &&
 		((cvg_is_applying() && cvg_apply_state()->resyncing) ||
 		 (cvg_shelf_find(CVG_QUARANTINE, cvg_rel_by_oid(d->root), &key, NULL, &kept) &&
 		  cvg_rowstate_knows(kept.state, state))))
@@ -220,6 +233,7 @@ cvg_complete_detached(CvgDetaching table, const CvgPartitionBounds *bounds,
 	d.unseen = cvg_unseen_of(d.relid, remover);
 	d.unseen.was_held |= cvg_unseen_of(table.parent, remover).was_held;
 	d.unseen.held_nobody = table.held_nobody;
+	d.hidden_by = table.hidden_by;
 	if (attaches_again(remover, d.relid))
 		d.attached_at = PG_INT64_MAX;
 	tree = cvg_lock_for_migration(d.relid);

@@ -22,6 +22,7 @@ typedef struct CvgDetaching
 	Oid			parent;
 	CvgStamp	attached_at;	/* when it last was a replicated table of its own here, or 0 */
 	bool		held_nobody;	/* the command has stopped no writers */
+	TransactionId hidden_by;	/* with this one or later, CONCURRENTLY has hidden it; or invalid */
 } CvgDetaching;
 
 /* Describe such a partition.  Call this before it is replicated as a table of its own. */

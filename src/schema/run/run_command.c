@@ -468,6 +468,20 @@ mark_conversions(Node *stmt, const CvgStep *step)
 	return any;
 }
 
+/* Turn another node's FINALIZE into a whole DETACH, and return whether the statement is one. */
+static bool
+detach_from_start(Node *stmt)
+{
+	AlterTableCmd *cmd = OidIsValid(cvg_detached_by(stmt)) ?
+		linitial(((AlterTableStmt *) stmt)->cmds) : NULL;
+
+	if (cmd == NULL || cmd->subtype != AT_DetachPartitionFinalize)
+		return false;
+	cmd->subtype = AT_DetachPartition;
+	castNode(PartitionCmd, cmd->def)->concurrent = true;
+	return true;
+}
+
 void
 cvg_command_run_recorded(const CvgCommand *row, const CvgRecord *record, int accept,
 						 CvgEditFn edit, void *arg)
@@ -486,7 +500,7 @@ cvg_command_run_recorded(const CvgCommand *row, const CvgRecord *record, int acc
 		load_session_libraries();
 	outer = cvg_as_role(role);
 	(void) cvg_command_enter(command);	/* becoming the owner has reset the search path */
-	is_marked = mark_conversions(raw->stmt, details.step);
+	is_marked = mark_conversions(raw->stmt, details.step) || detach_from_start(raw->stmt);
 	edited = edit != NULL ? edit(raw, arg) : CVG_EDITED_NOTHING;
 	if (is_marked && edited == CVG_EDITED_NOTHING)
 		edited = CVG_EDITED_SOME;

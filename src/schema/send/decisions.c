@@ -34,6 +34,7 @@
 #include "node/sql/sql.h"
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
+#include "schema/run/background.h"
 #include "schema/run/dropped_values.h"
 #include "schema/run/rights.h"
 #include "schema/run/run_command.h"
@@ -43,6 +44,7 @@
 #include "schema/send/peer_objects.h"
 #include "schema/send/send_call.h"
 #include "schema/send/send_command.h"
+#include "schema/send/send_detach.h"
 #include "schema/send/trigger_states.h"
 #include "schema/turns/statement_claims.h"
 #include "steps.h"
@@ -61,6 +63,7 @@ CVG_FUNCTION(execute_ddl)
 {
 	char	   *command = text_to_cstring(PG_GETARG_TEXT_PP(0));
 	RawStmt    *raw = cvg_command_parse(command);
+	Node	   *sent = raw->stmt;
 
 	if (cvg_is_applying() || cvg_acts_as_replica())
 		ereport(ERROR,
@@ -75,7 +78,9 @@ CVG_FUNCTION(execute_ddl)
 				 errdetail("On this node, the command runs inside a transaction.")));
 
 	/* wait for conflicting migrations, and stop the users of its tables on all nodes */
-	cvg_migration_prepare(raw->stmt, command, true);
+	if (cvg_concurrent_detach(sent) != NULL)
+		(void) cvg_as_whole_detach(&sent, false);
+	cvg_migration_prepare(sent, command, true);
 	PG_RETURN_TEXT_P(cstring_to_text(cvg_send_explicit(command, raw)));
 }
 
@@ -522,6 +527,7 @@ cvg_auto_ddl_utility(CvgUtility *u)
 	Node	   *stmt = cvg_effective_statement(u->statement->utilityStmt);
 	bool		is_whole_statement = u->context != PROCESS_UTILITY_SUBCOMMAND;
 	const Decision *decision = NULL;
+	const char *text;
 	const char *why;
 
 	/* our own triggers must go on firing, whichever triggers the command enables or disables */
@@ -547,14 +553,20 @@ cvg_auto_ddl_utility(CvgUtility *u)
 		return;
 	}
 
+	if (cvg_concurrent_detach(stmt) != NULL && !cvg_command_is_concurrent(stmt))
+		text = cvg_as_whole_detach(&stmt,
+								   !IsInTransactionBlock(u->context == PROCESS_UTILITY_TOPLEVEL));
+	else
+		text = cvg_own_text(u);
+
 	/*
 	 * Wait for conflicting migrations of other nodes.  These may change the answer of why_local(),
 	 * so it is asked again afterwards.
 	 */
 	if (why_local(decision, stmt) == NULL && cvg_own_branch() == NULL &&
 		(!cvg_command_is_barred(stmt) || cvg_is_admin_command(stmt)))
-		cvg_migration_prepare(stmt, cvg_own_text(u), u->context != PROCESS_UTILITY_TOPLEVEL);
+		cvg_migration_prepare(stmt, text, u->context != PROCESS_UTILITY_TOPLEVEL);
 	if ((why = why_local(decision, stmt)) != NULL)
 		cvg_triggers_watch(stmt);
-	cvg_send_statement(u, stmt, why);
+	cvg_send_statement(u, stmt, text, why);
 }

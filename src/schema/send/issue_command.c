@@ -22,10 +22,12 @@
 #include "replication/capture/capture_int.h"
 #include "schema/ddl/ddl.h"
 #include "schema/history/sent_defaults.h"
+#include "schema/run/background.h"
 #include "schema/send/fixed_text.h"
 #include "schema/send/issue_command.h"
 #include "schema/send/peer_objects.h"
 #include "schema/send/send_command.h"
+#include "schema/send/send_detach.h"
 #include "schema/send/trigger_states.h"
 #include "schema/send/unreturned_rows.h"
 #include "storage/log/attach.h"
@@ -91,7 +93,8 @@ execute(const CvgOutgoing *c, CvgUtility *u, RawStmt *raw, const char *text)
 	if (u != NULL)
 		cvg_utility_go_on(u);
 	else
-		cvg_command_execute(text, raw, substituted != NIL);
+		cvg_command_execute(text, raw,
+							substituted != NIL || cvg_concurrent_detach(raw->stmt) != NULL);
 	cvg_defaults_restore(substituted);
 }
 
@@ -105,6 +108,7 @@ run_and_send(CvgOutgoing *c, CvgUtility *u, RawStmt *raw)
 	CvgOutgoing   *outer = cvg_outgoing;
 	bool		explained = u != NULL && IsA(u->statement->utilityStmt, ExplainStmt);
 	const char *text = c->text;
+	CvgLeftCheck *check;
 	MemoryContext old = MemoryContextSwitchTo(c->effects.mcxt);
 	CvgEffects *outer_effects;
 
@@ -120,6 +124,7 @@ run_and_send(CvgOutgoing *c, CvgUtility *u, RawStmt *raw)
 		c->details.defaults = cvg_defaults_compute(c->stmt);
 	}
 	cvg_outgoing_begin(c);
+	check = c->id != NULL ? cvg_left_check(cvg_detached_by(c->stmt)) : NULL;
 	cvg_record_unreturned_rows(c);
 	if (cvg_copies_rows(c->stmt))
 		cvg_note_create_table_as((CreateTableAsStmt *) c->stmt);
@@ -147,6 +152,8 @@ run_and_send(CvgOutgoing *c, CvgUtility *u, RawStmt *raw)
 	cvg_outgoing_finish(c);
 	if (c->id == NULL)
 		return;
+	if (check != NULL)
+		cvg_send_left_check(check);
 	cvg_triggers_note_sent(c->stmt);
 	cvg_log_unreturned_rows(c, u != NULL && u->context == PROCESS_UTILITY_TOPLEVEL &&
 							!IsTransactionBlock() && cvg_command_is_concurrent(c->stmt));
@@ -189,7 +196,7 @@ fix_values(CvgOutgoing *c, CvgUtility *u)
 }
 
 void
-cvg_send_statement(CvgUtility *u, Node *stmt, const char *why_local)
+cvg_send_statement(CvgUtility *u, Node *stmt, const char *text, const char *why_local)
 {
 	/* these may commit, which frees the transaction's memory */
 	bool		commits = (cvg_command_is_concurrent(stmt) || IsA(stmt, ReindexStmt)) &&
@@ -198,7 +205,7 @@ cvg_send_statement(CvgUtility *u, Node *stmt, const char *why_local)
 	CvgOutgoing   *c = palloc0_object(CvgOutgoing);
 
 	c->stmt = copyObject(stmt);
-	c->text = cvg_own_text(u);
+	c->text = pstrdup(text);
 	c->why_local = why_local;
 	c->effects.mcxt = CurrentMemoryContext;
 	if (why_local == NULL)
@@ -216,6 +223,11 @@ cvg_send_explicit(const char *text, RawStmt *raw)
 	CvgOutgoing	c = {.stmt = copyObject(raw->stmt),.is_explicit = true};
 
 	c.text = cvg_fix_values(c.stmt, text, 0);
+	if (cvg_concurrent_detach(c.stmt) != NULL)
+	{
+		c.text = cvg_as_whole_detach(&c.stmt, false);
+		raw->stmt_location = raw->stmt_len = 0;
+	}
 	c.effects.mcxt = CurrentMemoryContext;
 	run_and_send(&c, NULL, raw);
 	return c.id;

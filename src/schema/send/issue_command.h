@@ -14,8 +14,9 @@
  * Run a utility statement under converge.replicate_ddl, and send it if it can run on the other
  * nodes.  If why_local is not NULL, the statement stays local, and why_local is the detail of a
  * NOTICE, or "" for none.  ERROR if the statement is not sent but has changed a replicated table.
+ * stmt and text are what the other nodes are to run.
  */
-extern void cvg_send_statement(CvgUtility *u, Node *stmt, const char *why_local);
+extern void cvg_send_statement(CvgUtility *u, Node *stmt, const char *text, const char *why_local);
 
 /* Run and send a command for execute_ddl(), and return its id.  ERROR if it cannot be sent. */
 extern const char *cvg_send_explicit(const char *text, RawStmt *raw);

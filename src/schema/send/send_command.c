@@ -44,6 +44,7 @@
 #include "node/catalog/terms.h"
 #include "node/shmem/absence.h"
 #include "schema/notes/recreated.h"
+#include "schema/run/background.h"
 #include "schema/run/chosen_names.h"
 #include "schema/run/rights.h"
 #include "schema/run/run_command.h"
@@ -151,6 +152,24 @@ require_everywhere(const CvgOutgoing *c)
  * ----------------------------------------------------------------
  */
 
+/*
+ * Is one of these objects (ObjectAddress *) an invalid index?  A command with CONCURRENTLY that was
+ * interrupted has left that, and other nodes may have it or not: the leftover of a REINDEX can even
+ * have the OID that we know as common.
+ */
+static bool
+has_invalid_index(List *objects)
+{
+	foreach_ptr(ObjectAddress, object, objects)
+	{
+		if (object->classId == RelationRelationId &&
+			get_rel_relkind(object->objectId) == RELKIND_INDEX &&
+			!get_index_isvalid(object->objectId))
+			return true;
+	}
+	return false;
+}
+
 /* Return the text of a DROP like stmt that names only these objects (ObjectAddress *). */
 static char *
 drop_text(const DropStmt *stmt, List *targets)
@@ -159,6 +178,10 @@ drop_text(const DropStmt *stmt, List *targets)
 
 	initStringInfo(&text);
 	appendStringInfoString(&text, GetCommandTagName(CreateCommandTag((Node *) stmt)));
+	if (stmt->concurrent)
+		appendStringInfoString(&text, " CONCURRENTLY");
+	if (has_invalid_index(targets))
+		appendStringInfoString(&text, " IF EXISTS");
 	foreach_ptr(ObjectAddress, target, targets)
 	{
 		appendStringInfo(&text, "%s %s", target != linitial(targets) ? "," : "",
@@ -205,6 +228,8 @@ examine_targets(CvgOutgoing *c)
 	}
 	if (c->named && c->targets == NIL && !c->is_explicit)
 		c->why_local = why;
+	else if (IsA(c->stmt, DropStmt) && has_invalid_index(c->targets))
+		c->text = drop_text((DropStmt *) c->stmt, c->targets);
 	else if (list_length(c->targets) == list_length(all))
 		return;
 	else if (IsA(c->stmt, DropStmt) && c->targets != NIL)
@@ -600,7 +625,10 @@ cvg_outgoing_finish(CvgOutgoing *c)
 	if (c->id != NULL)
 	{
 		c->touches = cvg_touches_after(c->touches, c->stmt, c->targets, &c->effects);
-		cvg_migration_touched(c->touches);
+
+		/* the lock that a FINALIZE has taken is not to stop the other nodes */
+		if (cvg_concurrent_detach(c->stmt) == NULL)
+			cvg_migration_touched(c->touches);
 		cvg_step_touched(c->id, c->touches);
 		c->details.names = cvg_names_chosen(c->effects.created);
 		cvg_step_add_details(c->id, &c->details);

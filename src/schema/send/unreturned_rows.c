@@ -29,6 +29,7 @@
 #include "schema/send/own_steps.h"
 #include "schema/send/unreturned_rows.h"
 #include "steps.h"
+#include "storage/lmgr.h"
 #include "storage/quarantine/moved_shelves.h"
 #include "storage/rows/relog.h"
 #include "storage/table/relcache.h"
@@ -109,6 +110,28 @@ cvg_record_unreturned_rows(const CvgOutgoing *c)
 	}
 }
 
+/*
+ * Commit a DETACH CONCURRENTLY, and begin another transaction.  Its tables stay locked, so that the
+ * rest of our work has no lock to wait for, where it could be canceled.
+ */
+static void
+commit_detach(const RemovedPartition *removed)
+{
+	LockRelId	tables[] = {{removed->root, MyDatabaseId}, {removed->relid, MyDatabaseId}};
+
+	for (int i = 0; i < lengthof(tables); i++)
+		LockRelationIdForSession(&tables[i], AccessShareLock);
+	while (ActiveSnapshotSet())
+		PopActiveSnapshot();
+	CommitTransactionCommand();
+	StartTransactionCommand();
+	for (int i = 0; i < lengthof(tables); i++)
+	{
+		LockRelationOid(tables[i].relId, AccessShareLock);
+		UnlockRelationIdForSession(&tables[i], AccessShareLock);
+	}
+}
+
 void
 cvg_log_unreturned_rows(CvgOutgoing *c, bool is_concurrent)
 {
@@ -116,12 +139,7 @@ cvg_log_unreturned_rows(CvgOutgoing *c, bool is_concurrent)
 
 	/* other nodes detach in the background; a note in a later transaction waits for that */
 	if (is_concurrent && c->removed_partitions != NIL)
-	{
-		while (ActiveSnapshotSet())
-			PopActiveSnapshot();
-		CommitTransactionCommand();
-		StartTransactionCommand();
-	}
+		commit_detach(linitial(c->removed_partitions));
 	foreach_ptr(RemovedPartition, removed, c->removed_partitions)
 	{
 		Relation	table;

@@ -72,7 +72,6 @@ typedef struct RelEntry
 	Oid			relid;			/* hash key */
 	CvgRel	   *rel;			/* NULL: not replicated */
 	bool		restored;		/* not replicated either: rel is for cvg_rel_restored() */
-	Oid			leaves;			/* the table that it is being detached from concurrently, if any */
 	Use		   *uses;
 } RelEntry;
 
@@ -582,7 +581,7 @@ build_rel(Relation relation, Oid rootid, const CvgRegistration *reg)
  * the relation is not replicated, and return NULL.
  */
 static CvgRel *
-add_entry(Relation relation, Oid rootid, const CvgRegistration *reg, bool restored, Oid leaves)
+add_entry(Relation relation, Oid rootid, const CvgRegistration *reg, bool restored)
 {
 	Oid			relid = RelationGetRelid(relation);
 	uint64		changes = changes_heard;
@@ -610,48 +609,10 @@ add_entry(Relation relation, Oid rootid, const CvgRegistration *reg, bool restor
 	if (entry != NULL)
 		drop_entry(entry);
 	entry = hash_search(rel_cache, &relid, HASH_ENTER, NULL);
-	*entry = (RelEntry) {relid, rel, restored, leaves};
+	*entry = (RelEntry) {relid, rel, restored};
 	if (rel != NULL)
 		watch_sources(entry);
 	return rel;
-}
-
-/*
- * Is this transaction among the writers of a table?  While DETACH PARTITION CONCURRENTLY waits for
- * these, they still reach the partition, although the server no longer names its ancestors.
- */
-static bool
-writes_through(Oid parent)
-{
-	Relation	table = table_open(parent, AccessShareLock);
-	bool		writes = CheckRelationLockedByMe(table, RowExclusiveLock, false);
-
-	table_close(table, AccessShareLock);
-	return writes;
-}
-
-/* Return the CvgRel of an entry, if its relation is replicated for this transaction. */
-static inline CvgRel *
-rel_of_entry(const RelEntry *entry)
-{
-	CvgRel	   *rel = entry->restored ? NULL : entry->rel;
-
-	/* taking a lock may drop the entry */
-	return likely(!OidIsValid(entry->leaves)) || writes_through(entry->leaves) ? rel : NULL;
-}
-
-/* Return the table from which a relation, or one above it, is being detached; or InvalidOid. */
-static Oid
-table_being_left(Relation relation)
-{
-	Oid			top = RelationGetRelid(relation);
-
-	if (!relation->rd_rel->relispartition)
-		return InvalidOid;
-	foreach_oid(ancestor, get_partition_ancestors(top))
-		top = ancestor;
-	return get_rel_relispartition(top) && has_superclass(top) ? get_partition_parent(top, true) :
-		InvalidOid;
 }
 
 CvgRel *
@@ -661,8 +622,6 @@ cvg_rel(Relation relation)
 	RelEntry  **entry = &recent[relid % lengthof(recent)];
 	CvgRegistration reg;
 	Oid			rootid;
-	Oid			leaves = InvalidOid;
-	CvgRel	   *rel;
 
 	/* all writers come here, and must not take a replicated table for a local one */
 	if (unlikely(!cvg_extension_exists()))
@@ -674,12 +633,9 @@ cvg_rel(Relation relation)
 	if (*entry == NULL || (*entry)->relid != relid)
 		*entry = find_entry(relid);
 	if (likely(*entry != NULL))
-		return rel_of_entry(*entry);
+		return (*entry)->restored ? NULL : (*entry)->rel;
 	rootid = cvg_registration_of(relid, &reg);
-	if (!OidIsValid(rootid) && OidIsValid(leaves = table_being_left(relation)))
-		rootid = cvg_registration_of(leaves, &reg);
-	rel = add_entry(relation, rootid, &reg, false, leaves);
-	return rel_of_entry(&(RelEntry) {relid, rel,.leaves = leaves});
+	return add_entry(relation, rootid, &reg, false);
 }
 
 CvgRel *
@@ -687,16 +643,14 @@ cvg_rel_if_cached(Oid relid)
 {
 	RelEntry   *entry = rel_cache != NULL ? hash_search(rel_cache, &relid, HASH_FIND, NULL) : NULL;
 
-	return entry != NULL && !entry->restored && !OidIsValid(entry->leaves) ? entry->rel : NULL;
+	return entry != NULL && !entry->restored ? entry->rel : NULL;
 }
 
 CvgRel *
 cvg_rel_restored(Relation relation, const Trigger *trigger)
 {
 	Oid			relid = RelationGetRelid(relation);
-	Oid			rootid = relation->rd_rel->relispartition ?
-		llast_oid(get_partition_ancestors(relid)) :
-		relid;
+	Oid			rootid = llast_oid(lcons_oid(relid, cvg_ancestors(relid)));
 	RelEntry   *entry = find_entry(relid);
 	Relation	root;
 	CvgRegistration reg = {0};
@@ -711,7 +665,7 @@ cvg_rel_restored(Relation relation, const Trigger *trigger)
 	table_close(root, NoLock);
 	if (!OidIsValid(reg.key_index) && !cvg_states_outside(relid, NULL))
 		reg.key_index = cvg_birth_index(rootid);
-	return OidIsValid(reg.key_index) ? add_entry(relation, rootid, &reg, true, InvalidOid) : NULL;
+	return OidIsValid(reg.key_index) ? add_entry(relation, rootid, &reg, true) : NULL;
 }
 
 Oid

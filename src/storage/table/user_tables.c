@@ -11,11 +11,11 @@
 
 #include "access/relation.h"
 #include "access/xact.h"
-#include "catalog/partition.h"
 #include "commands/trigger.h"
 #include "lib/stringinfo.h"
 #include "node/backend/errors.h"
 #include "node/backend/scope.h"
+#include "node/catalog/replicated.h"
 #include "node/sql/sql.h"
 #include "storage/lmgr.h"
 #include "storage/rights/owner_calls.h"
@@ -182,6 +182,6 @@ cvg_with_ancestors(Oid relid)
 {
 	char		kind = get_rel_relkind(relid);
 
-	return lcons_oid(relid, (kind == RELKIND_RELATION || kind == RELKIND_PARTITIONED_TABLE) &&
-					 get_rel_relispartition(relid) ? get_partition_ancestors(relid) : NIL);
+	return lcons_oid(relid, kind == RELKIND_RELATION || kind == RELKIND_PARTITIONED_TABLE ?
+					 cvg_ancestors(relid) : NIL);
 }

@@ -1,0 +1,223 @@
+/*-------------------------------------------------------------------------
+ *
+ * unfinished_detach.c
+ *	  Commands that meet a partition whose DETACH CONCURRENTLY has begun on this node, but not
+ *	  ended.
+ *
+ * From its first commit on, the server hides such a *leaving* partition from queries and commands
+ * that name the parent.  It stays so until FINALIZE if the command is interrupted, and the other
+ * nodes hear of the DETACH only at its end (schema/send/send_detach.c).  Until then it therefore
+ * remains a partition for replication: its writes are those of the partitioned table
+ * (node/catalog/replicated.h), and it takes those of other nodes (replication/apply/rowstore.c).
+ *
+ * That needs the partition to be defined as its parent is.  A command such as ADD COLUMN would pass
+ * it over here, and change it on the other nodes.  If a user issues one here, it is refused.  One
+ * of another node has happened already, so we undo the DETACH before it runs.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "access/xact.h"
+#include "commands/defrem.h"
+#include "commands/extension.h"
+#include "node/backend/scope.h"
+#include "node/catalog/replicated.h"
+#include "node/sql/sql.h"
+#include "schema/run/background.h"
+#include "schema/run/run_command.h"
+#include "schema/send/command_objects.h"
+#include "schema/send/send_command.h"
+#include "schema/send/send_detach.h"
+#include "steps.h"
+#include "storage/table/user_tables.h"
+#include "utils/snapmgr.h"
+
+/* Is this a command of another node, or one that we run for a change of another node? */
+static bool
+is_received(void)
+{
+	return cvg_is_applying() || (cvg_is_suspended(CVG_DDL_SENDING) && !cvg_command_is_issued());
+}
+
+/* Does a subcommand of ALTER TABLE go wrong beside a leaving partition of its table? */
+static bool
+subcommand_needs_partitions(const AlterTableCmd *cmd)
+{
+	switch (cmd->subtype)
+	{
+		case AT_AttachPartition:
+			return castNode(PartitionCmd, cmd->def)->bound != NULL &&
+				castNode(PartitionCmd, cmd->def)->bound->is_default;
+		case AT_ChangeOwner:
+		case AT_DetachPartition:
+		case AT_DetachPartitionFinalize:
+		case AT_DisableRowSecurity:
+		case AT_EnableRowSecurity:
+		case AT_ForceRowSecurity:
+		case AT_NoForceRowSecurity:
+		case AT_ReplicaIdentity:
+		case AT_SetTableSpace:
+			return false;
+		default:
+			return true;
+	}
+}
+
+/*
+ * Return the table that a statement names, if the statement also changes its partitions; or NULL.
+ * A default partition counts too, since the other nodes could not detach concurrently beside it.
+ */
+static RangeVar *
+table_with_partitions(Node *stmt)
+{
+	switch (nodeTag(stmt))
+	{
+		case T_AlterTableStmt:
+			foreach_node(AlterTableCmd, cmd, ((AlterTableStmt *) stmt)->cmds)
+			{
+				if (subcommand_needs_partitions(cmd))
+					return ((AlterTableStmt *) stmt)->relation;
+			}
+			return NULL;
+		case T_CreateStmt:
+			return ((CreateStmt *) stmt)->partbound != NULL &&
+				((CreateStmt *) stmt)->partbound->is_default ?
+				linitial(((CreateStmt *) stmt)->inhRelations) : NULL;
+		case T_CreateTrigStmt:
+			return ((CreateTrigStmt *) stmt)->row ? ((CreateTrigStmt *) stmt)->relation : NULL;
+		case T_IndexStmt:
+			return ((IndexStmt *) stmt)->relation;
+		case T_RenameStmt:
+			return ((RenameStmt *) stmt)->renameType != OBJECT_TABLE &&
+				((RenameStmt *) stmt)->renameType != OBJECT_POLICY ?
+				((RenameStmt *) stmt)->relation : NULL;
+		default:
+			return NULL;
+	}
+}
+
+/* Return the OID of a table if it is partitioned, replicated and the current user's. */
+static Oid
+own_partitioned_table(const RangeVar *name)
+{
+	Oid			relid = name != NULL ? RangeVarGetRelid(name, NoLock, true) : InvalidOid;
+
+	return OidIsValid(relid) && get_rel_relkind(relid) == RELKIND_PARTITIONED_TABLE &&
+			!creating_extension && cvg_extension_exists() &&
+			OidIsValid(cvg_registered_root(relid)) && cvg_class_ownercheck(relid, GetUserId()) ?
+		relid :
+		InvalidOid;
+}
+
+/* Return the statement that finishes the DETACH of a partition. */
+static char *
+finalize_text(Oid parent, Oid partition)
+{
+	return psprintf("ALTER TABLE %s DETACH PARTITION %s FINALIZE", cvg_qualified_name(parent),
+					cvg_qualified_name(partition));
+}
+
+/*
+ * Make a leaving partition an ordinary one again, on this node only.  The server has no command for
+ * that, so we finish the DETACH, and attach the table while its CHECK spares that a scan.
+ */
+static void
+undo_detach(Oid parent, Oid partition)
+{
+	const CvgLeftCheck *check = cvg_left_check(partition);
+	int			nest = cvg_codec_enter();
+	char	   *bound = cvg_trusted_text("SELECT pg_get_expr(relpartbound, oid) FROM pg_class"
+										 " WHERE oid = $1", "o", partition);
+	CvgEffects *effects = cvg_effects_record(NULL);
+
+	/* after an error, whoever records the effects restores the destination */
+	cvg_run_command("%s", finalize_text(parent, partition));
+	cvg_run_command("ALTER TABLE %s ATTACH PARTITION %s %s", cvg_qualified_name(parent),
+					cvg_qualified_name(partition), bound);
+	if (check != NULL)
+		cvg_run_command("ALTER TABLE %s DROP CONSTRAINT %s", cvg_qualified_name(partition),
+						check->name);
+	(void) cvg_effects_record(effects);
+	cvg_codec_leave(nest);
+	cvg_invalidate_tree(parent);
+	CommandCounterIncrement();
+	ereport(LOG,
+			(errmsg("undid the unfinished DETACH of partition \"%s\" for a command of another node",
+					get_rel_name(partition))));
+}
+
+/* Before a statement that changes the partitions of a table, deal with one that is leaving it. */
+static void
+before_change(Oid parent)
+{
+	Oid			partition = cvg_leaving_partition(parent);
+
+	if (!OidIsValid(partition))
+		return;
+	if (!is_received())
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot alter replicated table \"%s\" while partition \"%s\" has an "
+						"incomplete detach", get_rel_name(parent), get_rel_name(partition)),
+				 errdetail("It is still a partition on the other nodes."),
+				 errhint("Use %s to complete the pending detach operation.",
+						 finalize_text(parent, partition))));
+
+	/* if the DETACH is another node's, it is about to end */
+	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
+	{
+		if (pending->detaches && pending->relid == parent)
+			cvg_background_report(pending);
+	}
+	undo_detach(parent, partition);
+}
+
+/* Before a statement that detaches a partition of a table, deal with one that is leaving it. */
+static void
+before_detach(Oid parent, Oid partition, const AlterTableCmd *cmd)
+{
+	Oid			leaving = cvg_leaving_partition(parent);
+
+	if (cmd->subtype == AT_DetachPartition)
+	{
+		/* the server would refuse the same partition, and another one with CONCURRENTLY */
+		if (is_received() && OidIsValid(leaving) &&
+			(leaving == partition || castNode(PartitionCmd, cmd->def)->concurrent))
+			undo_detach(parent, leaving);
+	}
+	else if (leaving == partition)
+	{
+		/* the server does this too, but with a lock on the partition, which holds up replication */
+		WaitForOlderSnapshots(GetActiveSnapshot()->xmin, false);
+	}
+	else if (list_member_oid(cvg_ancestors(partition), parent))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot complete detaching partition \"%s\"", get_rel_name(partition)),
+				 errdetail("There is no pending concurrent detach on this node."),
+				 errhint("If it was begun on another node, or a migration has undone it, "
+						 "use DETACH PARTITION ... CONCURRENTLY again.")));
+}
+
+/* Run a statement, after preparing for leaving partitions in its way.  A utility hook step. */
+void
+cvg_unfinished_detach_utility(CvgUtility *u)
+{
+	Node	   *stmt = u->statement->utilityStmt;
+	Oid			detached = cvg_detached_by(stmt);
+	Oid			table = own_partitioned_table(OidIsValid(detached) ?
+											  ((AlterTableStmt *) stmt)->relation :
+											  table_with_partitions(stmt));
+
+	if (OidIsValid(table) && OidIsValid(detached))
+		before_detach(table, detached, linitial(((AlterTableStmt *) stmt)->cmds));
+	else if (OidIsValid(table))
+	{
+		/* a default partition concerns only its own parent */
+		foreach_oid(member, IsA(stmt, CreateStmt) ? list_make1_oid(table) :
+					cvg_table_tree(table, NoLock))
+			before_change(member);
+	}
+	cvg_utility_go_on(u);
+}

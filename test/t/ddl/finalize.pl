@@ -1,0 +1,19 @@
+# A DETACH CONCURRENTLY is canceled, both nodes write, and FINALIZE ends it on both.
+# interrupted_detach.pl has all other cases.
+use strict;
+use warnings;
+use Converge;
+use Interruptions;
+use Test::More;
+
+my $g = Converge->new_group(names => [qw(a b)]);
+my ($a) = $g->nodes;
+my $s = Interruptions->new($g, partitioned => 1);
+$s->interrupt('ALTER TABLE T DETACH PARTITION T_1 CONCURRENTLY', waits => ['T'], by => 'cancel');
+$s->write($_, 'T_1') for $g->nodes;
+$g->sync;
+$s->run($a, 'ALTER TABLE T DETACH PARTITION T_1 FINALIZE');
+$s->ends_ok('the partition is detached with all its rows', tables => 'T T_1');
+
+Interruptions::end_sessions();
+done_testing();
