@@ -20,6 +20,8 @@
  * are migrated one by one, the first gives the key up for all, and the last takes the new key for
  * all.  An index that is built CONCURRENTLY is not taken, because that would block the table.
  *
+ * A table also gives its key up before it is attached to a table that has none.
+ *
  * What we fail to foresee here, such as a key that goes with DROP TYPE ... CASCADE, is refused
  * afterwards (ddl.c).  So is dropping a key that the user has chosen by name.
  *
@@ -55,6 +57,7 @@
 #include "storage/state/detached.h"
 #include "storage/state/states.h"
 #include "storage/table/relcache.h"
+#include "storage/table/relrow.h"
 #include "utils/builtins.h"
 #include "utils/guc.h"
 
@@ -489,10 +492,57 @@ prepare_targets(Node *stmt, bool is_sent)
 	return waited ? find_targets(stmt) : targets;
 }
 
+/* Is a relation a replicated table of the current user that has a key, or one that has none? */
+static bool
+is_own_table(Oid relid, bool has_key)
+{
+	CvgRegistration reg;
+
+	return cvg_registration_find(relid, &reg) && cvg_class_ownercheck(relid, GetUserId()) &&
+		cvg_is_birth_index(reg.key_index) != has_key;
+}
+
+/*
+ * If a statement attaches a table with a key and rows to one without a key, make it give its key up
+ * on all nodes; the index stays.  The parent tells rows apart by their births, which these may
+ * share, and only a change of key separates them alike on all nodes.  ERROR if that cannot be done.
+ */
+static void
+give_up_key_to_attach(Node *stmt, bool is_sent)
+{
+	const AlterTableCmd *cmd = subcommands(stmt) != NIL ? linitial(subcommands(stmt)) : NULL;
+	Oid			table;
+	Oid			root;
+	const char *objection;
+
+	if (cmd == NULL || cmd->subtype != AT_AttachPartition || cvg_command_is_foreign() ||
+		cvg_is_suspended(CVG_DDL_TRACKING) || XactReadOnly || !cvg_extension_exists())
+		return;
+	table = cvg_partition_named(cmd);
+	root = RangeVarGetRelid(((AlterTableStmt *) stmt)->relation, NoLock, true);
+	root = OidIsValid(table) && OidIsValid(root) ? cvg_registered_root(root) : InvalidOid;
+	if (!OidIsValid(root) || !is_own_table(root, false) || !is_own_table(table, true) ||
+		cvg_table_is_private(table) || !cvg_has_rows(table, "true"))
+		return;
+	if ((objection = cvg_change_key(table, InvalidOid, false, is_sent)) != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("cannot attach replicated table \"%s\", which has a key, to table \"%s\", "
+						"which has none, now", get_rel_name(table), get_rel_name(root)),
+				 errdetail("Its rows would be doubled unless all nodes give up the key together. "
+						   "%s",
+						   objection),
+				 errhint("Try again, in a transaction of its own, "
+						 "when all nodes are running and in sync and no row of the table is "
+						 "quarantined; see converge.check().")));
+	CommandCounterIncrement();
+}
+
 /* Raise the key barriers that a command will need, before the command is sent to other nodes. */
 void
 cvg_keys_foresee(Node *stmt)
 {
+	give_up_key_to_attach(stmt, true);
 	(void) prepare_targets(stmt, true);
 }
 

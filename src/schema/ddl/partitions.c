@@ -187,26 +187,6 @@ bound_qual(Relation parent, PartitionBoundSpec *bound)
 	return get_qual_from_partbound(parent, spec);
 }
 
-/*
- * ERROR if a replicated table has a key and rows, and the root has no key.  That tells rows apart
- * by their births, which these may share.  Only a change of key separates them alike on all nodes.
- */
-static void
-check_rows_can_be_matched(Oid relid, Oid root)
-{
-	if (cvg_command_is_sent() && cvg_rel_by_oid(root)->desc->nkeys == 0 &&
-		cvg_registration_find(relid, NULL) && cvg_rel_by_oid(relid)->desc->nkeys > 0 &&
-		!cvg_table_is_private(relid) && cvg_has_rows(relid, "true"))
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("cannot attach replicated table \"%s\", which has a key, to table \"%s\", "
-						"which has none",
-						get_rel_name(relid), get_rel_name(root)),
-				 errdetail("The nodes could not match their copies of its rows."),
-				 errhint("Give both tables the same key, or drop the key in a transaction of its "
-						 "own first.")));
-}
-
 /* Hand a replicated table over to the partitioned table to which it is about to be attached. */
 static void
 hand_over(Oid parent, Oid partition, PartitionBoundSpec *bound)
@@ -219,10 +199,7 @@ hand_over(Oid parent, Oid partition, PartitionBoundSpec *bound)
 		return;
 	relation = table_open(parent, ShareUpdateExclusiveLock);
 	if (cvg_class_ownercheck(partition, GetUserId()))
-	{
 		LockRelationOid(partition, AccessExclusiveLock);
-		check_rows_can_be_matched(partition, cvg_registered_root(parent));
-	}
 	cvg_table_becomes_partition(partition, cvg_registered_root(parent),
 								&(CvgPartitionBounds) {RelationGetDescr(relation),
 									list_concat(bound_qual(relation, bound),

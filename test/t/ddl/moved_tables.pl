@@ -160,15 +160,10 @@ for my $form (qw(plain keyless nested))
 
 scene('history');
 run($a, 'CREATE TABLE T_all (LIKE T) PARTITION BY RANGE (id)', $detach);
-my $to_history = "ALTER TABLE T_all ATTACH PARTITION T_1 $low";
-$a->as_owner->fails_ok(
-	text_for($to_history), '55000',
-	qr/which has a key, to table .* which has none/,
-	'rows with a key cannot go to a table without one');
 $g->sync;
-run($a, 'ALTER TABLE T_1 DROP CONSTRAINT T_1_pkey', $to_history);
+run($a, "ALTER TABLE T_all ATTACH PARTITION T_1 $low");
 reunite();
-rows_ok('T_all', '1old 2old 3old 4old', '', 'without the key, each row is there once');
+rows_ok('T_all', '1old 2old 3old 4old', '', 'in a table without a key, each row is there once');
 
 for my $form (qw(plain nested))
 {
@@ -179,17 +174,14 @@ for my $form (qw(plain nested))
 	$a->wait_for('SELECT count(*) FROM pg_inherits WHERE inhdetachpending', '1');
 	$writer->query_safe(
 		text_for("UPDATE T SET n = 7 WHERE id = 1; INSERT INTO T (id, v) VALUES (5, 'new')"));
-	$a->fails_ok(
-		text_for('DELETE FROM T_1 WHERE id = 2'),
-		'55000',
-		qr/is not replicated/,
-		'a write under its own name comes too early');
+	run($a, 'DELETE FROM T_1 WHERE id = 2');
 	$writer->query_safe('COMMIT');
 	$migration->query_safe('SELECT');
 	$_->quit for $writer, $migration;
 	reunite();
-	rows_ok('T_1', '1old7 2old 3old 4old 5new',
-		'', 'CONCURRENTLY lets writers of the parent finish');
+	rows_ok(
+		'T_1', '1old7 3old 4old 5new',
+		'', 'CONCURRENTLY lets writers of the parent and the partition go on');
 }
 
 # swapped_partitions.pl has the late updates and deletes
