@@ -19,7 +19,6 @@ for release in "$@" tree; do
 		cvg_git archive "${CVG_RELEASES[$release]}" src/core test/unit make
 	fi | tar -C "$dir" -x
 	cp -a "$CVG_ROOT"/test/unit/{test_sessions.c,sessions} "$unit"
-	[ "$release" != 0.8.0 ] || cp -a "$CVG_ROOT/bench/sessions_0_8.h" "$unit/sessions/row.h"
 	make -s -C "$unit" SAN= OPT=-O0 build/test_sessions
 
 	# the program exits with 1 if a session ends wrong

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # bench/statements.sh: the CPU time of everyday statements in their own session, on a node of a group
 # of two and on a plain server, and what the node's peer then spends; a table in Markdown.
-#   make -s bench-statements [ONLY=regex] [ROUNDS=n] [RELEASE=1.1.0]
+#   make -s bench-statements [ONLY=regex] [ROUNDS=n] [RELEASE=2.0.0]
 #
 # ONLY picks lines by their titles.  Each round has new tables, and the lowest figure is shown, since
 # other work on the machine can only add to it.

@@ -127,7 +127,7 @@ cvg_crdt_eq_args(FunctionCallInfo fcinfo)
 
 /*
  * Are the two arguments equal, by their states or, if either is plain, by their readings?  This is
- * the operator = until the SQL objects of 1.1.0 are updated.
+ * the operator = in the indexes and views of releases before 2.0.0, until their update.
  */
 static bool
 equal_args(FunctionCallInfo fcinfo)
@@ -179,22 +179,6 @@ make_state_equality(const SupportRequestSimplify *request)
 									  InvalidOid);
 	set_opfuncid(result);
 	return (Node *) result;
-}
-
-/*
- * Planner support for crdt_value_eq(): replace the call by the equality of states, if neither
- * argument can be plain.
- */
-CVG_FUNCTION(value_eq_support)
-{
-	Node	   *node = (Node *) PG_GETARG_POINTER(0);
-	SupportRequestSimplify *request = (SupportRequestSimplify *) node;
-
-	if (!IsA(node, SupportRequestSimplify) ||
-		!is_state(request->root, linitial(request->fcall->args)) ||
-		!is_state(request->root, lsecond(request->fcall->args)))
-		PG_RETURN_POINTER(NULL);
-	PG_RETURN_POINTER(make_state_equality(request));
 }
 
 /*

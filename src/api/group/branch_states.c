@@ -32,9 +32,6 @@ put_verdicts(FunctionCallInfo fcinfo, const char *branch, const char *office, in
 		cvg_put_row(fcinfo, cvg_col_text(branch), cvg_col_text(office), cvg_col_text("refused"));
 	if ((verdicts & (CVG_VERDICT_AHEAD | CVG_VERDICT_DISCARDED)) != 0)
 		cvg_put_row(fcinfo, cvg_col_text(branch), cvg_col_text(office), cvg_col_text("ahead"));
-	if ((verdicts & (CVG_VERDICT_AHEAD | CVG_VERDICT_DISCARDED)) != 0 &&
-		(verdicts & CVG_VERDICT_OUTDATED) != 0)
-		cvg_put_row(fcinfo, cvg_col_text(branch), cvg_col_text(office), cvg_col_text("outdated"));
 	if ((verdicts & CVG_VERDICT_LOST_COMMANDS) != 0)
 		cvg_put_row(fcinfo, cvg_col_text(branch), cvg_col_text(office), cvg_col_text("commands"));
 	if ((verdicts & CVG_VERDICT_COPIED_ROWS) != 0)

@@ -7,7 +7,7 @@ CREATE FUNCTION converge_internal.branch_verdicts(OUT branch text, OUT office te
     RETURNS SETOF record
     LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 1 AS 'MODULE_PATHNAME', 'branch_verdicts';
 COMMENT ON FUNCTION converge_internal.branch_verdicts() IS
-    'internal: the links of this node on which a branch is refused, ahead, outdated and so on';
+    'internal: the links of this node on which a branch is refused, ahead and so on';
 
 CREATE FUNCTION converge_internal.unfit_values(OUT branch text, OUT value text)
     RETURNS SETOF record

@@ -202,7 +202,7 @@ CREATE VIEW converge_internal.group_description AS
             WHERE is_local) AS state,
         pg_get_userbyid(d.datdba) AS owner,
         current_setting('converge.replicate_ddl')::bool AS ddl,
-        true AS knows_witnesses,    -- a newcomer of 1.1.0 demands this key
+        true AS knows_witnesses,    -- or a newcomer below the floor fails before we can say why
         (SELECT jsonb_object_agg(name, value) FROM converge_internal.group_settings()) AS settings,
         c.commands,
         md5(c.commands::text || converge_internal.definitions()::text

@@ -52,18 +52,6 @@ begin_call(const char *function)
 	return cvg_db();
 }
 
-/* ERROR if a branch is known to run 1.1.0. */
-static void
-check_can_offer(CvgDb *db, const char *name)
-{
-	if ((cvg_peer_get(db, name).verdicts & CVG_VERDICT_OUTDATED) != 0)
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("cannot recover from branch \"%s\" because it runs pg_converge 1.1.0",
-						name),
-				 errhint("Upgrade the branch first. It keeps its rows meanwhile.")));
-}
-
 /* converge.recover_from(names): name these branches, and leave the rest to the worker. */
 CVG_FUNCTION(recover_from)
 {
@@ -85,7 +73,6 @@ CVG_FUNCTION(recover_from)
 		/* one that is newer than the backup is declared by the offer of another */
 		if (!has_declared || !cvg_node_is_branch(name) || cvg_node_was_removed(db, name))
 			cvg_check_is_branch(db, name);
-		check_can_offer(db, name);
 	}
 	(void) cvg_ids_left_after_orders(db, cvg_current_branches(db));
 	foreach_ptr(char, name, names)
@@ -114,7 +101,6 @@ await_offer(CvgDb *db, const char *name)
 					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 					 errmsg("branch \"%s\" has not called this node", name),
 					 errhint("Start the branch, or see converge.check() there.")));
-		check_can_offer(db, name);
 		cvg_ask_for_offer(db, name, true);
 		(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_SYNC);
 	}

@@ -102,7 +102,7 @@ extern bool cvg_copy_is_outdated(const CvgCopyBasis *basis, CvgSlice self,
  * converge.copy_rest().  Request: slice with that of converge.missing_rows() | CvgCopyBasis |
  * varint id of each table that is complete.  The answer is that of converge.missing_rows().  The id
  * CVG_COPY_LOG_ID asks for the entries that not all members have.  If they come, they precede 'Z':
- *	 'F' floor	 clock: all entries after these seqs follow, in 'D', 'E' and 'P' as for pull()
+ *	 'F' floor	 clock: all entries after these seqs follow, in 'D', 'E' and 'P' as for follow()
  */
 #define CVG_COPY_VERSION	1
 

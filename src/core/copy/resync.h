@@ -176,9 +176,8 @@ extern bool cvg_resync_advances(const CvgJoinStart *start, CvgSlice origin, CvgS
  * after a DDL command their rows cannot be matched with the earlier ones.  Its answer also has:
  *	 'H' promise	 slice schema | slice table, as in the request: that table is sent whole
  *	 'L' live rows	 as 'R', with rows that are visible at the peer
- * The flag 2 is "only_whole", which only a branch sets.  With the flag 1, which is ignored, release
- * 1.1.0 asks for the rows of local tables that were partitions.  It may have stored such messages,
- * with the letter 'A'.
+ * The flag 2 is "only_whole", which only a branch sets.  The flag 1 is ignored, and so are the
+ * messages with the letter 'A' that releases before 2.0.0 have left in a spool.
  */
 #define CVG_MESSAGE_WORKING		'W'
 #define CVG_MESSAGE_CHECKPOINT	'C'

@@ -132,7 +132,7 @@ extern CvgOffence cvg_gate_test_change(const CvgRule *rule, CvgSlice change, Cvg
 /*
  * Append the state with which an office keeps a row that a branch has discarded without the right.
  *
- * Release 1.1.0 let branches do that, so refusing the entry would stop honest shops.  It is taken
+ * Unsent entries of 1.1.0 may have that, so a refusal would stop honest shops.  The entry is taken
  * and relayed as it is, and the office writes the row without changing it.  A discard yields to any
  * write that it has not seen, so all nodes keep the row, in whichever order the two arrive.
  */

@@ -252,7 +252,8 @@ get_want(CvgReader *r, CvgRequest *req)
 	uint8		want = cvg_get_u8(r);
 
 	req->nexcept = cvg_get_count(r, MIN_ID_SIZE, CVG_MAX_CLOCK);
-	cvg_reader_fail_if(r, want > CVG_WANT_EXCEPT || (want == CVG_WANT_OWN && req->nexcept > 0), CVG_E_MALFORMED);
+	cvg_reader_fail_if(r, want > CVG_WANT_EXCEPT || (want == CVG_WANT_OWN && req->nexcept > 0),
+					   CVG_E_MALFORMED);
 	req->want = (CvgWant) want;
 	req->except = req->nexcept > 0 ? palloc(sizeof(CvgSlice) * req->nexcept) : NULL;
 	for (int i = 0; i < req->nexcept; i++)
@@ -467,7 +468,8 @@ cvg_fetch_answer_decode(CvgSlice bytes, CvgFetchAnswer *ans, CvgError *err)
 		cvg_reader_validate(&r, ans->state, cvg_rowstate_validate);
 	ans->image = cvg_get_slice(&r, CVG_MAX_BODY);
 	ans->descriptor = cvg_get_slice(&r, CVG_MAX_BODY);
-	cvg_reader_fail_if(&r, ans->found == FOUND_ABSENT && ans->image.len + ans->descriptor.len > 0, CVG_E_MALFORMED);
+	cvg_reader_fail_if(&r, ans->found == FOUND_ABSENT && ans->image.len + ans->descriptor.len > 0,
+					   CVG_E_MALFORMED);
 	ans->stable = cvg_get_clock(&r);
 	return cvg_reader_finish(&r, err);
 }
@@ -591,7 +593,7 @@ cvg_join_table_encode(const CvgJoinTable *table, CvgBuf *out)
 	cvg_put_u8(out, (uint8) table->granularity);
 	cvg_put_u8(out, (uint8) table->on_delete);
 	cvg_put_slice(out, table->history);
-	cvg_put_slice(out, table->unused);
+	cvg_put_varint(out, 0);		/* an empty slice, which has no meaning */
 }
 
 CvgStatus
@@ -610,6 +612,6 @@ cvg_join_table_decode(CvgSlice bytes, CvgJoinTable *table, CvgError *err)
 	if (table->granularity > CVG_GRANULARITY_ROW || table->on_delete > CVG_ON_DELETE_UPDATE_WINS)
 		cvg_reader_fail(&r, CVG_E_MALFORMED);
 	table->history = cvg_get_slice(&r, bytes.len);
-	table->unused = cvg_get_slice(&r, bytes.len);
+	(void) cvg_get_slice(&r, bytes.len);
 	return cvg_reader_finish(&r, err);
 }

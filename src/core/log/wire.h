@@ -2,7 +2,7 @@
  *
  * wire.h
  *	  Messages between two nodes.  They travel as bytea arguments and result
- *	  rows of converge.hello(), converge.pull(), converge.fetch() and
+ *	  rows of converge.hello(), converge.follow(), converge.fetch() and
  *	  converge.versions(), in libpq's binary format.
  *
  * hello:     both sides say who they are; see CvgHello.
@@ -13,15 +13,16 @@
  *	                   that is the last of the 'E' before it, in order; only
  *	                   if the request wants them
  *	  'H' head         CvgHead; always the last row, and the only row with it
- * An answer may stop between any two entries.  The next request says where to continue, so the server remembers
- * only which descriptors and reports it has sent on this connection.
+ * An answer may stop between any two entries.  The next request says where to continue, so the
+ * server remembers only which descriptors and reports it has sent on this connection.
  *
  * follow:    u8 version | request as for pull -> a series of answers as for pull
  *	  'G' goes on      CvgHead, in place of 'H': another answer follows
- * Later entries are sent without a further request, until the server wants to know how far the requester is.
+ * Later entries are sent without a further request, until the server wants to know how far the
+ * requester is.
  *
- * In these two, a spilled entry ends an answer.  At first it comes without its parts, which would be sent in vain
- * if the requester cannot apply it yet.
+ * In these two, a spilled entry ends an answer.  At first it comes without its parts, which would
+ * be sent in vain if the requester cannot apply it yet.
  *
  * stream:    u8 version | u8 flags | varint heard | varint window | if it restarts, what each slot
  *	  holds (parts.h) | request as for pull -> answers as for follow, until the next call arrives
@@ -30,11 +31,13 @@
  * messages.  Any message may be compressed (core/base/compress.h).  If the greetings show that both
  * nodes can, requests and heads have the brief form instead (brief.h).
  *
- * Entries, their headers, parts and descriptors have seals, so damage is noticed.  Greetings, requests, heads and
- * fetched rows have none: their form is checked, and for the rest we rely on the connection.
+ * Entries, their headers, parts and descriptors have seals, so damage is noticed.  Greetings,
+ * requests, heads and fetched rows have none: their form is checked, and for the rest we rely on
+ * the connection.
  *
- * A request acknowledges: what its progress covers is durable at the sender.  Its position acknowledges nothing,
- * and may be ahead of that, so a requester can ask for more while it applies what it has.
+ * A request acknowledges: what its progress covers is durable at the sender.  Its position
+ * acknowledges nothing, and may be ahead of that, so a requester can ask for more while it applies
+ * what it has.
  *
  *-------------------------------------------------------------------------
  */
@@ -109,7 +112,8 @@ cvg_is_head(CvgSlice message)
 }
 
 #define CVG_REPORT_FORGOTTEN	0x01	/* member was removed; the report is its obituary */
-#define CVG_REPORT_PARTIAL		0x02	/* a node that passed it on left out origins unknown to it */
+#define CVG_REPORT_PARTIAL		0x02	/* a node that passed it on left out origins unknown to
+										 * it */
 #define CVG_REPORT_FLAGS		(CVG_REPORT_FORGOTTEN | CVG_REPORT_PARTIAL)
 
 typedef enum CvgWant
@@ -129,9 +133,11 @@ typedef struct CvgRequest
 	int64		max_bytes;		/* soft limit of one response */
 	int			wait_ms;		/* long poll at most that long */
 	CvgSlice	progress;		/* vclock of seqs; durable */
-	CvgSlice	position;		/* vclock of seqs received; where it exceeds progress, go on after it */
+	CvgSlice	position;		/* vclock of seqs received; where it exceeds progress, go on after
+								 * it */
 	CvgSlice	parts;			/* vclock of seqs: of these spilled entries the parts are wanted */
-	CvgStamp	anchor_stamp;	/* of the server's own entry at progress, 0 unknown: same history? */
+	CvgStamp	anchor_stamp;	/* of the server's own entry at progress, 0 unknown: same
+								 * history? */
 	int			nreports;
 	CvgReport  *reports;		/* the requester's own first; palloc'ed by decode */
 
@@ -259,7 +265,6 @@ typedef struct CvgJoinTable
 	int			granularity;
 	int			on_delete;
 	CvgSlice	history;		/* what it was: schema/history/history.c */
-	CvgSlice	unused;			/* 1.1.0 expects this field; we send it empty */
 } CvgJoinTable;
 
 extern void cvg_join_request_encode(CvgBuf *out);
@@ -275,14 +280,15 @@ extern void cvg_fetch_answer_encode(const CvgFetchAnswer *ans, CvgBuf *out);
 extern CvgStatus cvg_fetch_answer_decode(CvgSlice bytes, CvgFetchAnswer *ans, CvgError *err);
 
 /*
- * Questions to converge.holds(): the first byte of a request and of its answer.  The request goes on with the schema
- * and name of each table, and the answer with what there is to say of each.
+ * Questions to converge.holds(): the first byte of a request and of its answer.  The request goes
+ * on with the schema and name of each table, and the answer with what there is to say of each.
  */
 #define CVG_ASK_ROWS		1	/* which rows does it have? */
 #define CVG_ASK_PAST		2	/* what has it been? */
 #define CVG_ASK_LIFE		3	/* is it replicated, and if not, since when? */
 #define CVG_ASK_KEY			4	/* what identifies its rows? */
-#define CVG_ASK_ROWS_NOW	5	/* as the first, but with a stamp first: later writes there get later ones */
+#define CVG_ASK_ROWS_NOW	5	/* as the first, but with a stamp first: later writes there get
+								 * later ones */
 #define CVG_ASK_RUNS		6	/* which migrations are in it?  See schema/send/ask_peers.c */
 
 /* Answers to CVG_ASK_LIFE: a stamp, or one of these. */

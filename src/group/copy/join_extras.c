@@ -18,7 +18,7 @@
  * The request is the bytes 1 1.  The answer is the byte 1; the schemas, each with the names of its
  * excluded tables; the tables, each with its rows in JSON; the names of the tables in doubt; and
  * of those to confirm.  If there has ever been a rule or there is a truncation, the timestamp of
- * the latest note about a rule, the truncations and the rules follow, which 1.1.0 could not read.
+ * the latest note about a rule, the truncations and the rules follow.
  *
  *-------------------------------------------------------------------------
  */

@@ -153,7 +153,6 @@ note_request(CvgDb *db, const char *name, const char *request)
 	char	   *offer = cvg_json_part(request, "offer");
 
 	cvg_branch_note_asked(db, name);
-	cvg_verdicts_set(db, name, CVG_VERDICT_OUTDATED, !cvg_json_is(request, "recovers", "true"));
 	if (cvg_json_is(request, "other_group", "true"))
 	{
 		cvg_verdicts_set(db, name, CVG_VERDICT_AHEAD, true);
@@ -170,20 +169,6 @@ note_request(CvgDb *db, const char *name, const char *request)
 		cvg_offer_store(name, offer, cvg_stamp_draw(db));
 		cvg_verdicts_set(db, name, CVG_VERDICT_OWES_OFFER | CVG_VERDICT_OWES_COUNTS, false);
 	}
-}
-
-/*
- * Is a branch not to follow its order yet?  A named one waits for the order that says so.  One of
- * 1.1.0 would discard what we have lost, so it has to show first that it is not ahead.
- */
-static bool
-withholds_order(CvgDb *db, const CvgBranch *branch)
-{
-	CvgPeerSlot link = cvg_peer_get(db, branch->name);
-
-	if ((link.verdicts & CVG_VERDICT_OUTDATED) == 0 || branch->order.was_full)
-		return cvg_branch_has_order(branch) && cvg_recovery_precedes_order(branch->name);
-	return (link.verdicts & (CVG_VERDICT_AHEAD | CVG_VERDICT_DISCARDED)) != 0 || !link.was_served;
 }
 
 /* Return the key "had" of an answer. */
@@ -228,18 +213,22 @@ cvg_branch_tell_order(CvgDb *db, const char *name, const char *request)
 	char	   *followed = cvg_json_get(request, "followed");
 	char	   *ids = cvg_json_part(request, "commands");
 	bool		is_named;
+	bool		waits;
 
-	if (branch == NULL || followed == NULL)
+	if (branch == NULL || followed == NULL || !cvg_json_is(request, "recovers", "true"))
 		return "{}";
 	cvg_branch_publish(db, branch);
 	note_request(db, name, request);
 	is_named = cvg_branch_is_named(name);
 	if (cvg_branch_has_order(branch) && pg_strtoint64(followed) >= branch->order.ordered_at)
 		note_followed(db, branch, request);
+
+	/* a named branch waits for the order that says so */
+	waits = cvg_branch_has_order(branch) && cvg_recovery_precedes_order(name);
 	return cvg_trusted_text("SELECT jsonb_build_object('ordered_at', $1, 'ignore_commands', $2,"
 							" 'ignore_states', $3, 'was_full', $4, 'named', $5, 'wants_offer', $6)"
 							" || $7::jsonb", "lbbbbbs",
-							withholds_order(db, branch) ? 0 : branch->order.ordered_at,
+							waits ? 0 : branch->order.ordered_at,
 							branch->order.ignore_commands, branch->order.ignore_states,
 							branch->order.was_full, is_named,
 							(cvg_peer_get(db, name).verdicts & CVG_VERDICT_OWES_OFFER) != 0,

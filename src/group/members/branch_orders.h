@@ -10,7 +10,8 @@
  * replica_id   its present one
  * last_seq     an entry under that id which is no earlier than those that it hands in.  Optional.
  * other_group  true if it has another group id, as after the office was restored from a dump
- * recovers     true; a branch of 1.1.0 lacks this key
+ * recovers     true.  A branch below the floor lacks it and is told nothing, since it would discard
+ *              rows that the office has lost.
  * lost         true or false: has it run commands that the office lacks?  Optional.
  * copied       true if it has stopped at copied rows (group/branch/copied_rows.h)
  * offer        see group/branch/offer.h.  Only if the answer before had "wants_offer".

@@ -709,8 +709,6 @@ describe_group(CvgDb *db, bool brief)
 {
 	char	   *answer = with_field(cvg_own_view(db), "replica_ids", replica_ids_object(db));
 
-	/* a newcomer of 1.1.0 looks for this */
-	answer = with_field(answer, "lists_commands", "true");
 	answer = with_field(answer, "inbound_roles", cvg_inbound_roles_export(cvg_role_is_confined));
 
 	/* by these, a restored dump tells whether it is behind or ahead (group/setup/restored.c) */

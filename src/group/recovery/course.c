@@ -363,10 +363,6 @@ delay_of_branch(CvgDb *db, const CvgNamedBranch *branch)
 				 "\nThen name another branch, if none is left.",
 				 quote_literal_cstr(cvg_array_text(list_make1(pstrdup(branch->name)))));
 
-	if ((link.verdicts & CVG_VERDICT_OUTDATED) != 0)
-		return (CvgDelay) {"branch runs pg_converge 1.1.0, which cannot take part in a recovery",
-		psprintf("Upgrade the branch, and the recovery goes on by itself. %s", without)};
-
 	/* named_at is a timestamp of ours, and may be ahead of the clock */
 	if (TimestampDifferenceMilliseconds(Max(Max(link.asked_at, branch->named_at), PgStartTime),
 										GetCurrentTimestamp()) >= cvg_call_patience_ms() &&

@@ -59,7 +59,7 @@ cvg_ask_for_offer(CvgDb *db, const char *name, bool with_counts)
 	cvg_verdicts_set(db, name, owed, true);
 
 	/* it makes its offer when it connects, and must not be interrupted then */
-	if ((before & owed) != owed && (before & CVG_VERDICT_OUTDATED) == 0 &&
+	if ((before & owed) != owed &&
 		cvg_member_get(db, name, &member) && member.server_pid != 0 &&
 		cvg_node_state(name) != CVG_NODE_JOINING)
 		(void) kill(member.server_pid, SIGTERM);

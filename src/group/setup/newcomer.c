@@ -53,12 +53,9 @@ void
 cvg_newcomer_ask_admission(const CvgNewcomer *j, bool dry_run)
 {
 	char		role[NAMEDATALEN];
-
-	/* a member of 1.1.0 looks for the last two keys */
 	char	   *fields = cvg_trusted_text("SELECT jsonb_build_object('location', $1, 'database', "
 										  "$2, 'witness', $3, 'dry_run', $4, 'inbound', $5, "
-										  "'joining', $6, 'release', $7, 'knows_ranges', true, "
-										  "'knows_branches', true)",
+										  "'joining', $6, 'release', $7)",
 										  "ssbbbbs", cvg_conninfo_location(j->node.conninfo),
 										  cvg_database_identity(), j->witness, dry_run,
 										  cvg_conninfo_inbound_role(j->node.conninfo, role),

@@ -36,7 +36,7 @@
 
 /*
  * The subjects that a published one stands for.  Where one node sees a move, another may see a
- * delete: it runs 1.1.0, or the row has come back to its key.  So both are published as "deleted".
+ * delete, if the row has come back to its key.  So both are published as "deleted".
  */
 #define SUBJECTS_OF(published) \
 	"ANY (CASE " published " WHEN 'deleted' THEN '{deleted, moved}' ELSE ARRAY[" published "] END)"

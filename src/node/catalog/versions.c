@@ -39,10 +39,7 @@
 /* How long after a start sessions wait for the manager to load the members. */
 #define MANAGER_START_US	(5 * USECS_PER_SEC)
 
-/*
- * The time of a release that was not stated.  We store no such release from a peer, but 1.1.0 does.
- * It would otherwise take a silent node for a very old one, and write what we cannot match up.
- */
+/* The time of a release that was not stated.  We store no such release from a peer. */
 #define PRESUMED_AT			1
 
 bool
@@ -286,7 +283,7 @@ cvg_check_newcomer_release(CvgDb *db, const char *name, const char *version)
 {
 	int			needed = without_patch(cvg_group_release(db, NULL));
 
-	if ((version != NULL ? cvg_release_parse(version) : CVG_FLOOR) < needed)
+	if (version == NULL || cvg_release_parse(version) < needed)
 		ereport(ERROR,
 				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
 				 errmsg("node \"%s\" needs pg_converge %s or later to join this group", name,

@@ -61,8 +61,8 @@ extern void cvg_check_release(const char *name, int release);
 extern void cvg_check_member_release(CvgDb *db, CvgSlice name);
 
 /*
- * Raise an ERROR if a node that wants to join runs an earlier release than the group.  A node of
- * 1.1.0 does not say its version, which is NULL then.  Needs a transaction.
+ * Raise an ERROR if a node that wants to join runs an earlier release than the group.  A node
+ * below the floor does not say its version, which is NULL then.  Needs a transaction.
  */
 extern void cvg_check_newcomer_release(CvgDb *db, const char *name, const char *version);
 

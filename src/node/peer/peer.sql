@@ -5,7 +5,8 @@ CREATE FUNCTION converge.hello(request bytea) RETURNS bytea
 COMMENT ON FUNCTION converge.hello(bytea) IS
     'peer protocol: handshake that identifies both nodes';
 
--- No node calls these two any more, but dumps have privileges on them.
+-- No node calls these two any more, but dumps have privileges on them: all dumps on pull(), and
+-- on transfer() those after a GRANT ... ON ALL FUNCTIONS IN SCHEMA converge.
 CREATE FUNCTION converge.transfer(request bytea) RETURNS SETOF bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 1000 AS 'MODULE_PATHNAME', 'transfer';
 COMMENT ON FUNCTION converge.transfer(bytea) IS

@@ -35,7 +35,6 @@ typedef enum CvgPeerState
 #define CVG_VERDICT_DISCARDED	0x04	/* it no longer has entries that the office needs */
 #define CVG_VERDICT_UNDECLARED	0x08	/* only known at the branch */
 #define CVG_VERDICT_COPIED_ROWS	0x10	/* see group/branch/copied_rows.h */
-#define CVG_VERDICT_OUTDATED	0x20	/* it runs 1.1.0, and cannot take part in a recovery */
 #define CVG_VERDICT_OWES_OFFER	0x40	/* see group/branch/offer.h */
 #define CVG_VERDICT_LOST_COMMANDS 0x80	/* it has run commands that the office lacks */
 #define CVG_VERDICT_OWES_COUNTS	0x100	/* the offer is for a plan */

@@ -566,7 +566,7 @@ cvg_command_made_table(Oid relid, bool wanted)
 {
 	Relation	rel = table_open(relid, AccessShareLock);
 
-	/* release 1.1.0 says "replicated" of a table with an unstable key, and then keeps it local */
+	/* commands of 1.1.0 say "replicated" of a table with an unstable key, which stays local */
 	CvgNewTable replicated = cvg_has_unstable_key(rel) ? CVG_NEW_TABLE_UNSTABLE :
 		CVG_NEW_TABLE_REPLICATED;
 

@@ -3,8 +3,8 @@
  * detached.h
  *	  Finding detached partitions of replicated tables, whose rows still have their row states.
  *
- * A partition is local once it is detached, if not all nodes run that command, or one of them has
- * release 1.1.0.  It keeps its states for the case that it is attached again.
+ * A partition is local once it is detached, if not all nodes run that command.  It keeps its states
+ * for the case that it is attached again.
  *
  *-------------------------------------------------------------------------
  */

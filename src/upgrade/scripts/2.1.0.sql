@@ -6,3 +6,6 @@ CREATE FUNCTION converge.check_schema() RETURNS void
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'check_schema';
 SELECT converge.check_schema();
 DROP FUNCTION converge.check_schema();
+
+DROP FUNCTION converge_internal.shard_has_function(pg_catalog.text, pg_catalog.text);
+DROP VIEW converge_internal.finding_branch_outdated;

@@ -34,3 +34,9 @@ RETIRED(number_commands, false)
 RETIRED(has_rights_to_move, false)
 RETIRED(move_rights, false)
 RETIRED(horizons_for_dump, false)
+
+/* A planner support function, which says by a null pointer that it has nothing to offer. */
+CVG_FUNCTION(value_eq_support)
+{
+	PG_RETURN_POINTER(NULL);
+}

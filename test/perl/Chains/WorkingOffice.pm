@@ -88,7 +88,7 @@ sub commands
 	return $self->node('office')->sql('SELECT count(*) FROM converge.commands');
 }
 
-# The call of release 1.1.0, after "repeat".
+# Orders all branches without naming one, after "repeat".
 sub do_order
 {
 	my ($self) = @_;

@@ -120,13 +120,21 @@ $shop->sql(request('gossip', qq{"roster": [$rows], "location": "host=localhost"}
 $shop->sql(request('reserve', qq{"number": 9, "total": $_, "stamp": $stamp, "moving": true}))
   for $total, $total + 1;
 $shop->fails_ok(
-	request('admit', '"witness": true, "knows_branches": true'),
+	request('admit', '"witness": true'),
 	'42501',
 	qr/to be a witness/,
 	'it cannot become a witness');
 $shop->fails_ok("BEGIN; $_", '42501', qr/transaction block/, 'nor keep locks')
   for request('gossip'), q{SELECT converge.digests('')};
 is($office->sql($group), $before, 'the roster and the list of peers are as they were');
+
+# A branch below the floor would discard what a restored office has lost.
+sub order_for
+{
+	return pack 'H*', substr $shop->sql(request('branch', @_)), 2;
+}
+like(order_for('"followed": 0, "recovers": true'), qr/ordered_at/, 'a branch is told of orders');
+is(order_for('"followed": 0'), '{}', 'unless it cannot take part in a recovery');
 
 # Only a role of its own speaks for a branch, and only for a declared one.
 $office->fails_ok(request('identify'), '42501', qr/does not accept role/, 'not a superuser');

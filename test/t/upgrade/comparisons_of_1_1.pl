@@ -1,6 +1,5 @@
 # What was built on the operator classes of 1.1.0, which go by the history of a value, stays valid
-# through the update, a dump and pg_upgrade.  Tables without a key replicate all the while, and
-# a node of 1.1.0 reads counts that were seeded or have changed their key.
+# through the update, a dump and pg_upgrade.  Tables without a key go on replicating.
 use strict;
 use warnings;
 use Converge;
@@ -21,8 +20,6 @@ CREATE INDEX post_order ON post (likes DESC);
 CREATE INDEX post_hash ON post USING hash (likes);
 CREATE INDEX post_tied ON post (id) WHERE likes = dislikes;
 CREATE TABLE link (post int, tag int);
-CREATE TABLE stock (id int PRIMARY KEY, n converge.counter, cost numeric);
-SELECT converge.set_strategy('stock', 'cost', 'counter');
 CREATE VIEW popular WITH (security_barrier) AS
 	SELECT likes::int8 AS n, count(*) FROM post GROUP BY likes ORDER BY likes DESC;
 CREATE VIEW tied AS SELECT id FROM post WHERE likes = dislikes;
@@ -62,38 +59,19 @@ sub dump_of
 my @dumps = (dump_of($first, 'old_group'), dump_of($parts, 'old_parts'));
 $parts->sql($partitioned =~ s/@/pncounter/gr);
 
-# --- node by node ---------------------------------------------------------------------------------
-my $step = 1;
-
-sub replicates
-{
-	my ($when) = @_;
-	$step++;
-	$_->sql("INSERT INTO link VALUES ($step, 1), ($step, 1), ($step, 2)") for $g->nodes;
-	$first->sql(
-		"INSERT INTO stock VALUES ($step, 70, 1.25);
-		UPDATE stock SET cost = 2.5 WHERE id = $step; UPDATE stock SET id = -id WHERE id = $step;
-		INSERT INTO stock VALUES ($step, 5, 1.25); UPDATE stock SET cost = 1 WHERE id = $step");
-	$g->sync;
-	my $counts = "SELECT n, cost FROM stock WHERE abs(id) = $step ORDER BY id";
-	is($second->sql($counts), "70|2.5\n5|1", "the peer shows the same counts $when");
-	$first->sql("UPDATE link SET tag = 3 WHERE post = $step AND tag = 2");
-	$second->sql("DELETE FROM link WHERE post = $step AND tag = 1");
-	$g->sync;
-	my $rows = "SELECT count(*), sum(tag) FROM link WHERE post = $step";
-	is(join(' ', map { $_->sql($rows) } $g->nodes),
-		'2|6 2|6', "a table without a key replicates both ways $when");
-	return;
-}
-
-for my $node ($g->nodes)
-{
-	Release::install($node);
-	$node->wait_ready;
-	replicates('when ' . $node->name . ' has the new library');
-	$node->sql('ALTER EXTENSION pg_converge UPDATE');
-	replicates('when ' . $node->name . ' is updated');
-}
+# --- the update -----------------------------------------------------------------------------------
+Release::install($g->nodes);
+is($first->sql('SELECT count(*) FROM tied; SELECT count(*) FROM post WHERE likes = likes'),
+	"0\n900", 'until the update, = goes by history');
+$_->sql('ALTER EXTENSION pg_converge UPDATE') for $g->nodes;
+$_->wait_ready for $g->nodes;
+$_->sql('INSERT INTO link VALUES (2, 1), (2, 1), (2, 2)') for $g->nodes;
+$g->sync;
+$first->sql('UPDATE link SET tag = 3 WHERE post = 2 AND tag = 2');
+$second->sql('DELETE FROM link WHERE post = 2 AND tag = 1');
+$g->sync;
+is(join(' ', map { $_->sql('SELECT count(*), sum(tag) FROM link WHERE post = 2') } $g->nodes),
+	'2|6 2|6', 'a table without a key replicates both ways');
 $parts->sql('ALTER EXTENSION pg_converge UPDATE');
 
 sub valid_ok
@@ -140,7 +118,7 @@ $second->as_owner->sql($second->sql("SELECT string_agg(command, ' ') $advice"));
 is( $second->sql(
 		"SELECT count(*) $advice; TABLE popular; TABLE links; TABLE pairs;
 		SELECT reloptions FROM pg_class WHERE relname = 'popular'"),
-	"0\n2|300\n1|300\n0|300\n5\n4\n{security_barrier=true}",
+	"0\n2|300\n1|300\n0|300\n2\n4\n{security_barrier=true}",
 	'its commands make them go by value');
 is( $second->sql(
 		"SELECT string_agg(detail, ', ' ORDER BY detail) FROM converge_internal.current_advice

@@ -319,7 +319,7 @@ for my $node ($g->nodes)
 		$a->sql(q{INSERT INTO bulky SELECT i, repeat('x', 600) FROM generate_series(1, 600) i});
 		$a->sql('SET converge.replicate_ddl = on; TRUNCATE bulky');
 		$a->wait_synced;
-		is($b->tombstones('bulky'), 600, 'a large TRUNCATE comes to it row by row');
+		is($b->sql('SELECT count(*) FROM bulky'), 0, 'a large TRUNCATE comes to it');
 
 		if (!$by_hand)
 		{

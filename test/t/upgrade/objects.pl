@@ -72,12 +72,6 @@ my @promised = split /\n/,
 my %kept = map { $_ => 1 } split /\n/, $server->safe_psql('new', $promises);
 cmp_ok(scalar(grep { /: immutable$/ } @promised),
 	'>', 300, "many functions of $last are immutable");
-# where the plain type has ||, the operator that only merges has moved
-$kept{s/^operator converge_internal\.\|\|/operator converge.||/r} = 1 for keys %kept;
-# so has the converge.state() that views of 1.1.0 call
-$kept{s/^function converge\.state\(.*: returns \K.*/converge.row_state/r} = 1 for keys %kept;
-# set_branch_access() has three more parameters, with defaults
-$kept{s/^function converge\.set_branch_access\(.*\K,text,text,name\)/)/r} = 1 for keys %kept;
 is(join("\n", grep { !$kept{$_} } @promised),
 	'', 'functions, operators, casts and types keep what they have promised');
 

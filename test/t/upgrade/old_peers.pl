@@ -6,8 +6,8 @@ use Converge;
 use Release;
 use Test::More;
 
-my $old_release = Converge::built_release('1.0.0');
-my $floor = Converge::built_release('1.1.0');
+my $old_release = Converge::built_release('1.1.0');
+my $floor = Converge::built_release('2.0.0');
 my $all_rows = q{SELECT string_agg(id::text, ' ' ORDER BY id) FROM item};
 my $finding = q{SELECT level, finding FROM converge.diagnostics WHERE code = 'node_too_old'};
 
@@ -53,12 +53,12 @@ sub link_fails_ok
 	$new->sql('INSERT INTO item VALUES (1)');
 	$old->sql('INSERT INTO item VALUES (2)');
 
-	my $message = 'node "old" runs pg_converge 1.0.0, but this node needs 1.1.0 or later';
+	my $message = 'node "old" runs pg_converge 1.1.0, but this node needs 2.0.0 or later';
 	link_fails_ok($new, $old, $message, 'the new node does not pull from the old one');
 	link_fails_ok($old, $new, $message, 'nor serve it');
 	is($new->sql($finding), "fail|$message", 'check() names the old node');
 	is($new->sql(q{SELECT version FROM converge.nodes WHERE node_name = 'old'}),
-		'1.0.0', 'it is still a member');
+		'1.1.0', 'it is still a member');
 
 	change_library($old, $floor);
 	link_fails_ok($new, $old, $message, 'the library of the floor is not enough');
@@ -83,7 +83,7 @@ sub link_fails_ok
 	$hidden->sql('INSERT INTO item VALUES (2)');
 
 	my $message =
-	  'node "relay" would pass changes on to node "hidden", which runs pg_converge 1.0.0';
+	  'node "relay" would pass changes on to node "hidden", which runs pg_converge 1.1.0';
 	link_fails_ok($relay, $office, $message, 'a relay to an old node is not served');
 	link_fails_ok($office, $relay, $message, 'nor pulled from');
 	like($office->sql($finding), qr/^fail\|node "hidden" runs/, 'check() names the hidden node');
@@ -104,7 +104,7 @@ sub link_fails_ok
 	$here->sql('ALTER EXTENSION pg_converge UPDATE');
 	$here->wait_ready;
 	is( $here->sql(
-			q{SELECT converge.all_run('1.1.0'), converge.all_run(version) FROM converge.node_info()}
+			q{SELECT converge.all_run('2.0.0'), converge.all_run(version) FROM converge.node_info()}
 		),
 		't|f',
 		'a member that has not spoken since the upgrade counts as the floor');
@@ -137,8 +137,24 @@ sub join_call
 	$newcomer->fails_ok(
 		join_call($newcomer, $g->node('old_a')),
 		'0A000',
-		qr/node "old_a" runs pg_converge 1.0.0, but this node needs 1.1.0/,
+		qr/node "old_a" runs pg_converge 1.1.0, but this node needs 2.0.0/,
 		'a new node does not join an old group');
+	$_->server->stop for $g->nodes, $newcomer;
+}
+
+{
+	my $g = old_group(qw(ahead at_floor));
+	my ($ahead, $at_floor) = $g->nodes;
+	change_library($at_floor, $floor);
+	change_library($ahead);
+	$_->sql('ALTER EXTENSION pg_converge UPDATE') for $g->nodes;
+	$g->sync;
+	my $newcomer = loner('too_old', $old_release);
+	$newcomer->fails_ok(
+		join_call($newcomer, $ahead),
+		'0A000',
+		qr/node "too_old" needs pg_converge 2.0.0 or later/,
+		'an old node does not join a group that has members of the floor');
 	$_->server->stop for $g->nodes, $newcomer;
 }
 

@@ -311,7 +311,7 @@ well_ok('the limit of the log is higher');
 
 # --- versions -------------------------------------------------------------------------------------
 my ($version) = $a->sql("SELECT extversion FROM pg_extension WHERE extname = 'pg_converge'");
-$b->sql("UPDATE pg_extension SET extversion = '1.1.0' WHERE extname = 'pg_converge'");
+$b->sql("UPDATE pg_extension SET extversion = '2.0.0' WHERE extname = 'pg_converge'");
 my $still_old = qr/this database still has version 1\.1\.0/;
 found_ok(
 	$b,

@@ -37,18 +37,6 @@ SELECT 'fail' AS level,
 FROM converge_internal.branch_verdicts() v
 WHERE v.verdict = 'ahead' AND NOT EXISTS (SELECT FROM converge.recoveries);
 
--- code: branch_outdated
--- needs: converge.branch_values
-SELECT 'fail' AS level,
-    format('branch %s', v.branch) AS subject,
-    'branch runs pg_converge 1.1.0, which would discard rows that this node has lost, so it is '
-        || 'not reinitialized' AS finding,
-    'Upgrade the branch. It keeps its rows and takes writes meanwhile, and then follows its '
-        || 'order.' AS hint,
-    NULL AS command
-FROM converge_internal.branch_verdicts() v
-WHERE v.verdict = 'outdated';
-
 -- code: recovery_waiting
 -- needs: converge.recoveries
 SELECT 'fail' AS level,
