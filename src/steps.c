@@ -96,8 +96,8 @@ static const CvgFinishStep before_prepare[] = {
 	{cvg_partitions_before_commit, CVG_ON_DDL},
 	/* refuses random values of added columns that others can compute */
 	{cvg_secret_values_before_commit, CVG_ON_DDL},
-	/* sends which triggers were enabled and disabled, which is then refused below */
-	{cvg_triggers_before_commit, CVG_ON_DDL},
+	/* refuses to leave triggers enabled or disabled on this node only */
+	{cvg_triggers_before_prepare, CVG_ON_DDL},
 	/* refuses a superuser's change that would stay on this node */
 	{cvg_unchanged_before_commit, CVG_ON_DDL},
 	/* writes the row states that wait in memory */

@@ -50,6 +50,7 @@ extern void cvg_secret_values_before_commit(void);
 extern void cvg_repack_before_commit(void);
 extern void cvg_maintenance_before_commit(void);
 extern void cvg_triggers_before_commit(void);
+extern void cvg_triggers_before_prepare(void);
 extern void cvg_unchanged_before_commit(void);
 extern void cvg_turn_before_commit(void);
 extern void cvg_sides_before_commit(void);

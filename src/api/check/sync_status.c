@@ -369,8 +369,10 @@ hint_to_start(void)
 						((CvgConfigProblem *) linitial(problems))->finding);
 	if (cvg_auto_join && cvg_shared != NULL && cvg_node_name[0] == '\0')
 		return psprintf("converge.auto_join has no effect here. %s", cvg_wish_elsewhere());
-	return "Call converge.create_group() or converge.join_group(). If converge.node_name is set "
-		"already, see the server log.";
+	if (cvg_has_own_name())
+		return "The server log says why the node's manager has not started. If no background "
+			"worker slot is free, increase max_worker_processes and restart the server.";
+	return "Call converge.create_group() or converge.join_group().";
 }
 
 /*

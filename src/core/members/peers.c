@@ -111,8 +111,8 @@ skip_value(CvgScanner *s)
 }
 
 /*
- * A URI, in which nothing is quoted, or keyword=value pairs.  Anything that is not a pair is passed on
- * as it is, since libpq has the better error message.
+ * A URI, in which nothing is quoted, or keyword=value pairs.  Anything that is not a pair is passed
+ * on as it is, since libpq has the better error message.
  */
 static char *
 scan_unquoted(CvgScanner *s)
@@ -250,6 +250,23 @@ cvg_find_lookalike(const char *text, size_t *offset)
  */
 
 #define NO_NAME		"Each entry must begin with a node name and \"=\"."
+#define KEYWORD_AS_NAME	NO_NAME " Within a connection string, separate the keywords with spaces."
+
+/* Are the first bytes of a text a common keyword of connection strings? */
+static bool
+is_keyword(const char *text, size_t len)
+{
+	static const char *const keywords[] = {
+		"host", "hostaddr", "port", "dbname", "user", "service"
+	};
+
+	for (size_t i = 0; i < lengthof(keywords); i++)
+	{
+		if (cvg_slice_eq(cvg_slice(text, len), cvg_slice_cstring(keywords[i])))
+			return true;
+	}
+	return false;
+}
 
 const char *
 cvg_node_name_problem(const char *name)
@@ -268,7 +285,8 @@ cvg_peers_mistake(const char *text, const CvgError *err)
 	const char *uri = strstr(text, "://");
 
 	if (err->status == CVG_E_DUPLICATE)
-		return "A node is listed twice.";
+		return is_keyword(at, strcspn(at, "=" SPACES)) ? KEYWORD_AS_NAME :
+			"A node is listed twice.";
 	if (has_prefix(at, "postgresql://") || has_prefix(at, "postgres://"))
 		return NO_NAME;
 	if (*at == '"' || *at == '\'')
@@ -277,20 +295,15 @@ cvg_peers_mistake(const char *text, const CvgError *err)
 		return "A URI with several hosts must be enclosed in double quotes.";
 	if (err->status == CVG_E_BAD_ID)
 		return cvg_node_name_problem("~");
-	return NO_NAME "Separate entries with one comma, and enclose a connection string that "
+	return NO_NAME " Separate entries with one comma, and enclose a connection string that "
 				   "contains a comma in double quotes.";
 }
 
 const char *
 cvg_peer_mistake(const CvgPeerSpec *peer)
 {
-	static const char *const keywords[] = {"host", "hostaddr", "port", "dbname", "user", "service"};
-
-	for (size_t i = 0; i < lengthof(keywords); i++)
-	{
-		if (strcmp(peer->name, keywords[i]) == 0)
-			return NO_NAME;
-	}
+	if (is_keyword(peer->name, strlen(peer->name)))
+		return KEYWORD_AS_NAME;
 	if (peer->conninfo[0] == '\'')
 		return "Enclose a whole connection string in double quotes, not in single quotes.";
 	for (const char *word = peer->conninfo; *word != '\0'; word += strspn(word, SPACES))

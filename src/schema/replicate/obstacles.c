@@ -33,6 +33,7 @@ typedef struct TableCheck
 	Oid			relid;
 	const char *key_name;		/* the index that the user has named, or NULL */
 	bool		keyless;		/* result: no index could identify its rows */
+	bool		has_unstable_key;	/* result: cvg_has_unstable_key() */
 } TableCheck;
 
 /*
@@ -54,6 +55,7 @@ check_table(void *arg)
 	cvg_check_root(rel);
 	check->keyless = !OidIsValid(cvg_choose_key(rel, check->key_name)) &&
 		!OidIsValid(cvg_unique_key(rel, NULL));
+	check->has_unstable_key = cvg_has_unstable_key(rel);
 	cvg_foreach_relation(member, cvg_table_tree(check->relid, AccessShareLock), NoLock)
 	{
 		cvg_check_member(member);
@@ -90,14 +92,16 @@ add_obstacle(List *obstacles, CvgObstacle obstacle)
  * no ready-made command as its hint, because its key must include its partition key.
  */
 static CvgObstacle
-keyless_limit(Oid relid)
+keyless_limit(Oid relid, bool has_unstable_key)
 {
 	return (CvgObstacle) {
 		.relid = relid,
 		.sqlerrcode = ERRCODE_SUCCESSFUL_COMPLETION,
 		.message = psprintf("table \"%s\" has no key, so its row states are stored in a column",
 							get_rel_name(relid)),
-		.detail = "Column \"" CVG_STATE_COLUMN "\" shows in SELECT *.",
+		.detail = psprintf("%sColumn \"" CVG_STATE_COLUMN "\" shows in SELECT *.",
+						   !has_unstable_key ? "" :
+						   CVG_UNSTABLE_KEY_DETAIL " "),
 		.hint = get_rel_relkind(relid) == RELKIND_PARTITIONED_TABLE ?
 			"Add a primary key that includes the partition key." :
 			psprintf("Give it a key: %s.", key_command(relid))
@@ -124,7 +128,7 @@ cvg_find_obstacles(List *relids, const char *key_name)
 			obstacles = add_obstacle(obstacles, (CvgObstacle) {relid, true, error->sqlerrcode,
 									 error->message, error->detail, error->hint});
 		else if (check.keyless)
-			obstacles = add_obstacle(obstacles, keyless_limit(relid));
+			obstacles = add_obstacle(obstacles, keyless_limit(relid, check.has_unstable_key));
 	}
 	if (relids != NIL && max_prepared_xacts > 0)
 		obstacles = add_obstacle(

@@ -382,7 +382,7 @@ cvg_warn_of_replica_trigger(Oid relid, const AlterTableCmd *cmd)
 						cmd->name, RelationGetRelationName(rel)),
 				 errdetail("If it writes to a replicated table, replication to this node stops at "
 						   "the next such row."),
-				 errhint("Such a trigger needs only ENABLE TRIGGER, since the rows that it writes "
-						 "are replicated.")));
+				 errhint("If it writes only to local tables, leave it as it is. Otherwise use "
+						 "ENABLE TRIGGER, since the rows that it writes are replicated.")));
 	table_close(rel, NoLock);
 }

@@ -218,6 +218,9 @@ typedef struct CvgObstacle
 	const char *hint;			/* may be NULL */
 } CvgObstacle;
 
+/* Why a table with an unstable key is said to have no key. */
+#define CVG_UNSTABLE_KEY_DETAIL "A primary key does not count if it is deferrable or generated."
+
 extern List *cvg_find_obstacles(List *relids, const char *key_name);
 extern void cvg_report_obstacles(List *relids, const char *key_name, CvgStateLocation location);
 

@@ -482,6 +482,7 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 			ereport(NOTICE,
 					(errmsg("table \"%s\" has no key, so its row states are stored in a column",
 							RelationGetRelationName(rel)),
+					 has_unstable_key ? errdetail(CVG_UNSTABLE_KEY_DETAIL) : 0,
 					 errhint("The column is dropped when you add a primary key.")));
 		location = CVG_STATES_IN_COLUMN;
 		forced_column = true;

@@ -174,6 +174,7 @@ typedef struct Decision
 #define EVENTS			KEEP_LOCAL, "Event triggers must be managed on each node."
 #define LARGE_OBJECTS	KEEP_LOCAL, "Large objects are not replicated."
 #define LINKS			KEEP_LOCAL, "Connections to foreign servers are specific to each node."
+#define FEEDS			KEEP_LOCAL, "Each node has its own publications and subscriptions."
 #define ROLES			KEEP_LOCAL, "Roles belong to a server and must be managed on each node."
 #define CONTAINER		PASS, NULL	/* the statements that it runs are decided one by one */
 #define MAINTENANCE		PASS, NULL	/* changes only how this node stores its data */
@@ -251,7 +252,7 @@ static const Decision decisions[] = {
 	{"PREPARE", SESSION},
 	{"PREPARE TRANSACTION", TWO_PHASE},
 	{"PROCEDURE", SENT},
-	{"PUBLICATION", LINKS},
+	{"PUBLICATION", FEEDS},
 	{"REASSIGN OWNED", SENT},
 	{"REFRESH MATERIALIZED VIEW", SENT},
 	{"REINDEX", MAINTENANCE},
@@ -280,7 +281,7 @@ static const Decision decisions[] = {
 	{"SHOW", SESSION},
 	{"START TRANSACTION", SESSION},
 	{"STATISTICS", SENT},
-	{"SUBSCRIPTION", LINKS},
+	{"SUBSCRIPTION", FEEDS},
 	{"SYSTEM", SERVER},
 	{"TABLE", SENT},
 	{"TABLE AS", SENT},

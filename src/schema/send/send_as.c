@@ -20,6 +20,8 @@
 #include "schema/send/send_as.h"
 #include "schema/send/send_call.h"
 #include "schema/send/touches.h"
+#include "utils/acl.h"
+#include "utils/builtins.h"
 
 /* The argument of send_as_role(). */
 typedef struct SendRequest
@@ -42,12 +44,19 @@ cvg_report_local(const char *why, const char *hint)
 void
 cvg_refuse_command(const char *detail, const char *hint)
 {
+	const char *grant = "";
+
+	if (pg_parameter_aclcheck("converge.replicate_ddl", GetUserId(), ACL_SET) != ACLCHECK_OK)
+		grant = psprintf(" For that, a superuser has to run GRANT SET ON PARAMETER "
+						 "converge.replicate_ddl TO %s on each node.",
+						 quote_identifier(GetUserNameFromId(GetUserId(), false)));
 	ereport(ERROR,
 			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 			 errmsg("cannot replicate this command"),
 			 errdetail("%s", detail),
 			 errhint("%s%sTo run it on each node yourself, set converge.replicate_ddl to off and "
-					 "use plain SQL.", hint != NULL ? hint : "", hint != NULL ? " " : "")));
+					 "use plain SQL.%s",
+					 hint != NULL ? hint : "", hint != NULL ? " " : "", grant)));
 }
 
 /* Returns why some node would not run the current role's statement; its "why" is NULL if all do. */

@@ -185,42 +185,75 @@ supersede_pending(const char *text, const char *opposite)
 }
 
 /*
- * Send a command about a trigger of a table, unless only this node has that.  ERROR if we cannot.
+ * Send a command about a trigger of a table, unless only this node has that, and return whether it
+ * was sent.  ERROR if we cannot.
  */
-static void
+static bool
 send_change(const char *text, Oid relid)
 {
 	ObjectAddress table = {RelationRelationId, relid};
 	CvgUnsent  *unsent;
 
 	if (cvg_why_only_here(&table, true) != NULL)
-		return;
+		return false;
 	unsent = cvg_send_as(cvg_object_owner(&table), text, NIL);
 	if (unsent == NULL || !cvg_has_other_nodes())
-		return;
+		return unsent == NULL;
 	if (cvg_has_dump_settings())
 		cvg_report_local(unsent->why, unsent->hint);
 	else
 		cvg_refuse_command(psprintf("The transaction enables or disables a trigger of table "
 									"\"%s\". %s", get_rel_name(relid), unsent->why), unsent->hint);
+	return false;
 }
 
-/* Send the changes that this transaction has made to the states of triggers. */
-void
-cvg_triggers_before_commit(void)
+/*
+ * Send the changes that this transaction has made to the states of triggers.  Returns a table for
+ * which something was sent, or InvalidOid.
+ */
+static Oid
+send_changes(void)
 {
-	CVG_ASSERT_ARMED(watched != NIL);
+	Oid			sent = InvalidOid;
+
 	if (watched == NIL || !cvg_extension_exists())
-		return;
+		return InvalidOid;
 	CommandCounterIncrement();
 	PushActiveSnapshot(GetTransactionSnapshot());
 	foreach_ptr(CvgColumnText, row,
 				cvg_trusted_rows(changes_query, "OOO", watched, were_disabled, set_elsewhere))
 	{
 		supersede_pending(row[0], row[2]);
-		send_change(row[0], atooid(row[1]));
+		if (send_change(row[0], atooid(row[1])))
+			sent = atooid(row[1]);
 	}
 	PopActiveSnapshot();
+	return sent;
+}
+
+/* Send which triggers this transaction has enabled or disabled. */
+void
+cvg_triggers_before_commit(void)
+{
+	CVG_ASSERT_ARMED(watched != NIL);
+	(void) send_changes();
+}
+
+/* ERROR if there is any such change to send, since a prepared transaction can write no entry. */
+void
+cvg_triggers_before_prepare(void)
+{
+	Oid			relid;
+
+	CVG_ASSERT_ARMED(watched != NIL);
+	if (OidIsValid(relid = send_changes()))
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("cannot PREPARE a transaction that has enabled or disabled a trigger of "
+						"table \"%s\"", get_rel_name(relid)),
+				 errdetail("That change is replicated."),
+				 errhint("Change the trigger back before PREPARE TRANSACTION, or change it in a "
+						 "transaction of its own.")));
 }
 
 /* Forget the triggers, whose memory goes with the transaction. */

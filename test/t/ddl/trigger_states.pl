@@ -6,7 +6,7 @@ use Test::More;
 
 plan skip_all => 'does not apply: manually configured nodes do not replicate DDL'
   if Converge::by_hand();
-my $g = Converge->new_group(names => [qw(a b)]);
+my $g = Converge->new_group(names => [qw(a b)], conf => "max_prepared_transactions = 2\n");
 my ($admin, $peer_admin) = $g->nodes;
 my ($one, $two) = map { $_->as_owner } $g->nodes;
 
@@ -115,6 +115,28 @@ for my $migration ("DROP $fee ON payment; CREATE $definition", "CREATE OR REPLAC
 	$g->resume;
 	states_are('OOO OOO', 'there is no conflict with ' . substr($migration, 0, 17));
 }
+
+$one->fails_ok(
+	"BEGIN; ALTER TABLE payment DISABLE $fee; PREPARE TRANSACTION 'load'",
+	'0A000',
+	qr/cannot PREPARE .* a trigger of table "payment".*Change the trigger back/s,
+	'a prepared transaction cannot leave a trigger changed');
+$one->runs_ok(
+	"BEGIN; ALTER TABLE payment DISABLE $fee; ALTER TABLE payment ENABLE $fee;
+	PREPARE TRANSACTION 'load'; COMMIT PREPARED 'load'", 'but may change it back');
+
+# An owner changes one node only.
+my ($grant) =
+  ($one->try('CREATE TEMP TABLE draft (id int); GRANT SELECT ON draft, shop TO PUBLIC'))[2] =~
+  /run (GRANT .*) on each node/;
+is( $grant,
+	"GRANT SET ON PARAMETER converge.replicate_ddl TO $Converge::owner",
+	'a refusal says what an owner needs to keep a command local');
+$admin->sql($grant);
+$one->sql("SET converge.replicate_ddl = off; ALTER TABLE payment DISABLE $fee");
+states_are('DDD OOO', 'with that, an owner disables a trigger on one node');
+$one->sql("SET converge.replicate_ddl = off; ALTER TABLE payment ENABLE $fee");
+
 $g->migrate(
 	"CREATE TABLE spare (id int PRIMARY KEY); CREATE TRIGGER t BEFORE INSERT ON spare
 	FOR EACH ROW EXECUTE FUNCTION fee()");

@@ -51,12 +51,39 @@ is($one->sql('SELECT count(*) FROM converge.quarantined_rows'), '1', 'the later 
 is($g->node('a')->sql(q{SELECT count(*) FROM converge.check() WHERE finding ~ 'primary key'}),
 	'0', 'check() does not ask for another key');
 
+# the column of states, and the ways around it
+like(
+	($one->try('CREATE TABLE seat (id int PRIMARY KEY DEFERRABLE, who text)'))[2],
+	qr/has no key.*does not count if it is deferrable/s,
+	'a notice says why the table gets a column');
+$g->migrate(
+	q{CREATE TABLE rank (id int PRIMARY KEY DEFERRABLE, who text);
+	CREATE TABLE archive (id int PRIMARY KEY, who text);
+	INSERT INTO seat VALUES (1, 'Ann'); INSERT INTO rank VALUES (2, 'Bob')});
+$one->fails_ok(
+	'INSERT INTO archive SELECT * FROM seat',
+	'42601',
+	qr/more expressions/,
+	'SELECT * has that column');
+$one->runs_ok('INSERT INTO archive SELECT * FROM coded', 'but not with another unique index');
+$one->sql('DELETE FROM archive');
+$g->migrate('ALTER TABLE seat DROP CONSTRAINT seat_pkey, ADD PRIMARY KEY (id) NOT DEFERRABLE');
+$one->runs_ok('INSERT INTO archive SELECT * FROM seat', 'nor once the key is not deferrable');
+$g->migrate(q{SELECT converge.make_local('rank')});
+$two->runs_ok('INSERT INTO archive SELECT * FROM rank', 'nor once the table is local');
+$g->converged_ok('after these steps', qw(seat archive));
+
 # such a table is local if release 1.1.0 has created it
 $_->sql(q{SET converge.replicate_ddl = off; SELECT converge.unreplicate('mail')}) for $g->nodes;
 like(
 	($one->try(q{SELECT converge.replicate_schema('public', future => true)}))[2],
 	qr/table "mail" stays local/,
 	'one that is local stays so');
+
+like(
+	$one->sql(q{SELECT detail FROM converge.obstacles('{mail}')}),
+	qr/deferrable or generated.*shows in SELECT/,
+	'obstacles() says why it would get a column');
 
 $one->sql(q{INSERT INTO mail VALUES ('Cy')});
 $two->sql(q{INSERT INTO mail VALUES ('Di'), ('Ed')});

@@ -76,6 +76,10 @@ $c->fails_ok(
 	'55000',
 	qr/joining.*data from peer "a"/s,
 	'after a crash nothing is written, either, before the node has joined');
+like(
+	$c->sql(q{SELECT what_to_do FROM converge.sync_verdict()}),
+	qr/^(?!.*create_group).*increase max_worker_processes/,
+	'a member without a manager names the setting');
 $c->server->append_conf('postgresql.conf', 'max_worker_processes = 32');
 $c->server->restart;
 ok($c->wait_for('SELECT state FROM converge.stat_join', 'done'),

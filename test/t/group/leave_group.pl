@@ -145,6 +145,9 @@ $a->fails_ok(
 	qr/$_->[1].*Example/s, "a mistyped list is refused: $_->[0]")
   for [ 'postgresql://h/d', 'must begin with a node name' ],
   [ 'host=h dbname=d', 'must begin with a node name' ],
+  [ 'host=h dbname=d, host=i dbname=d', 'must begin with a node name' ],
+  [ 'x=host=h,port=1, y=host=i,port=1', 'separate the keywords with spaces' ],
+  [ 'x=host=h, x=host=i', 'listed twice' ], [ 'x=host=h,, y=host=i', '"="[.] Separate entries' ],
   [ 'x=postgresql://h,i/d', 'must be enclosed in double quotes' ], [ 'x=HOST=h', 'lower case' ],
   [ 'x=host=h y=host=i', 'comma is missing' ], [ "x=''host=h port=1''", 'not in single quotes' ];
 
