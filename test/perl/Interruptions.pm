@@ -50,8 +50,8 @@ sub run
 	return;
 }
 
-# The statements that insert, update and delete a row with an id above "from", and update the row
-# that the last call has inserted there.  The scene expects them to be run.
+# The statements that insert, update and delete a row with an id above "from".  The scene
+# expects them to be run.
 sub writes
 {
 	my ($self, $table, $from) = @_;
@@ -225,10 +225,9 @@ sub ends_ok
 	  join("\n", '0:0', map { "$_:$rows->{$_}" } @tables ? sort { $a <=> $b } keys %$rows : ()),
 	  $self->text("@tables"), 'shows true',
 	  ($opt{alike} // 1) ? $nodes[0]->sql($self->text($definitions)) || () : ();
-	my @wrong = grep { !$_->happens($state, $want, $ENV{PATIENCE}) } @nodes;
-	ok(!@wrong, $self->text($what))
-	  or diag $_->name . ': ' . Converge::first_difference($want, $_->sql($state))
-	  for @wrong ? @wrong : $nodes[0];
+	my @wrong = grep { !$_->happens($state, $want) } @nodes;
+	ok(!@wrong, $self->text($what));
+	diag $_->name . ': ' . Converge::first_difference($want, $_->sql($state)) for @wrong;
 	$self->run($nodes[0], map { "DROP TABLE $_" } @tables);
 	return;
 }

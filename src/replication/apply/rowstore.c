@@ -33,7 +33,6 @@
 #include "node/backend/varlena.h"
 #include "node/catalog/doubts.h"
 #include "node/catalog/meta.h"
-#include "node/catalog/pending_commands.h"
 #include "node/catalog/replicated.h"
 #include "partitioning/partdesc.h"
 #include "replication/apply/apply.h"
@@ -183,6 +182,10 @@ open_routing(CvgStore *store)
 	store->mtstate->operation = CMD_INSERT;
 	store->mtstate->resultRelInfo = makeNode(ResultRelInfo);
 	InitResultRelInfo(store->mtstate->resultRelInfo, store->rel, 1, NULL, 0);
+
+	/* a partition that is being detached still takes changes (schema/ddl/unfinished_detach.c) */
+	store->estate->es_partition_directory =
+		CreatePartitionDirectory(store->estate->es_query_cxt, false);
 	store->routing = ExecSetupPartitionTupleRouting(store->estate, store->rel);
 	store->root_slot = ExecInitExtraTupleSlot(store->estate, RelationGetDescr(store->rel),
 											  &TTSOpsVirtual);
@@ -342,25 +345,6 @@ typedef struct Search
 	Oid			leaf;
 } Search;
 
-/*
- * Does a partition that is being detached still take rows?  It does on the node that issues the
- * command, since the others have yet to hear of that.  A node that runs their command has heard.
- */
-static bool
-routes_to_leaving(CvgStore *store)
-{
-	if (store->knows_leaving)
-		return store->routes_to_leaving;
-	store->routes_to_leaving = true;
-	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
-	{
-		if (pending->detaches && cvg_registered_root(pending->relid) == store->relid)
-			store->routes_to_leaving = false;
-	}
-	store->knows_leaving = true;
-	return store->routes_to_leaving;
-}
-
 /* Whatever routing opens belongs to the subtransaction, so the store's own routing must not be used. */
 static void
 search_partition(void *arg)
@@ -368,9 +352,6 @@ search_partition(void *arg)
 	Search	   *search = arg;
 	CvgStore	once = {.rel = search->store->rel,.estate = cvg_create_estate(search->store->rel)};
 
-	if (routes_to_leaving(search->store))
-		once.estate->es_partition_directory =
-			CreatePartitionDirectory(once.estate->es_query_cxt, false);
 	open_routing(&once);
 	search->leaf = find_partition(&once, search->store->root_slot);
 	close_executor(&once);

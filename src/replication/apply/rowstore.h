@@ -124,8 +124,6 @@ struct CvgStore
 	TupleTableSlot *root_slot;
 	CvgTarget  *last_target;
 	List	   *opened;			/* OIDs of the whole tree, once all its leaves are among the targets */
-	bool		knows_leaving;	/* the next field is set */
-	bool		routes_to_leaving;
 	CvgTarget  *nowhere;		/* once it was needed; not among the targets */
 };
 

@@ -515,7 +515,7 @@ give_up_key_to_attach(Node *stmt, bool is_sent)
 	Oid			root;
 	const char *objection;
 
-	if (cmd == NULL || cmd->subtype != AT_AttachPartition || cvg_command_is_foreign() ||
+	if (cmd == NULL || cmd->subtype != AT_AttachPartition || cvg_command_is_received() ||
 		cvg_is_suspended(CVG_DDL_TRACKING) || XactReadOnly || !cvg_extension_exists())
 		return;
 	table = cvg_partition_named(cmd);
@@ -636,7 +636,10 @@ cvg_keys_utility(CvgUtility *u)
 	List	   *targets = NIL;
 
 	if (u->context != PROCESS_UTILITY_SUBCOMMAND)
+	{
+		give_up_key_to_attach(stmt, cvg_command_is_sent());
 		targets = prepare_targets(stmt, cvg_command_is_sent());
+	}
 	if (targets != NIL && IsA(stmt, IndexStmt) && ((IndexStmt *) stmt)->concurrent)
 	{
 		AffectedTable *target = linitial(targets);

@@ -1,8 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * unfinished_detach.c
- *	  Commands that meet a partition whose DETACH CONCURRENTLY has begun on this node, but not
- *	  ended.
+ *	  Commands that meet a partition whose DETACH CONCURRENTLY has begun here, but not ended.
  *
  * From its first commit on, the server hides such a *leaving* partition from queries and commands
  * that name the parent.  It stays so until FINALIZE if the command is interrupted, and the other
@@ -24,6 +23,7 @@
 #include "node/backend/scope.h"
 #include "node/catalog/replicated.h"
 #include "node/sql/sql.h"
+#include "schema/ddl/ddl.h"
 #include "schema/run/background.h"
 #include "schema/run/run_command.h"
 #include "schema/send/command_objects.h"
@@ -32,13 +32,6 @@
 #include "steps.h"
 #include "storage/table/user_tables.h"
 #include "utils/snapmgr.h"
-
-/* Is this a command of another node, or one that we run for a change of another node? */
-static bool
-is_received(void)
-{
-	return cvg_is_applying() || (cvg_is_suspended(CVG_DDL_SENDING) && !cvg_command_is_issued());
-}
 
 /* Does a subcommand of ALTER TABLE go wrong beside a leaving partition of its table? */
 static bool
@@ -104,18 +97,9 @@ own_partitioned_table(const RangeVar *name)
 	Oid			relid = name != NULL ? RangeVarGetRelid(name, NoLock, true) : InvalidOid;
 
 	return OidIsValid(relid) && get_rel_relkind(relid) == RELKIND_PARTITIONED_TABLE &&
-			!creating_extension && cvg_extension_exists() &&
-			OidIsValid(cvg_registered_root(relid)) && cvg_class_ownercheck(relid, GetUserId()) ?
-		relid :
-		InvalidOid;
-}
-
-/* Return the statement that finishes the DETACH of a partition. */
-static char *
-finalize_text(Oid parent, Oid partition)
-{
-	return psprintf("ALTER TABLE %s DETACH PARTITION %s FINALIZE", cvg_qualified_name(parent),
-					cvg_qualified_name(partition));
+		!creating_extension && cvg_extension_exists() &&
+		OidIsValid(cvg_registered_root(relid)) &&
+		cvg_class_ownercheck(relid, GetUserId()) ? relid : InvalidOid;
 }
 
 /*
@@ -132,7 +116,8 @@ undo_detach(Oid parent, Oid partition)
 	CvgEffects *effects = cvg_effects_record(NULL);
 
 	/* after an error, whoever records the effects restores the destination */
-	cvg_run_command("%s", finalize_text(parent, partition));
+	cvg_run_command("ALTER TABLE %s DETACH PARTITION %s FINALIZE", cvg_qualified_name(parent),
+					cvg_qualified_name(partition));
 	cvg_run_command("ALTER TABLE %s ATTACH PARTITION %s %s", cvg_qualified_name(parent),
 					cvg_qualified_name(partition), bound);
 	if (check != NULL)
@@ -155,14 +140,8 @@ before_change(Oid parent)
 
 	if (!OidIsValid(partition))
 		return;
-	if (!is_received())
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("cannot alter replicated table \"%s\" while partition \"%s\" has an "
-						"incomplete detach", get_rel_name(parent), get_rel_name(partition)),
-				 errdetail("It is still a partition on the other nodes."),
-				 errhint("Use %s to complete the pending detach operation.",
-						 finalize_text(parent, partition))));
+	if (!cvg_command_is_received())
+		cvg_check_none_leaving(parent);
 
 	/* if the DETACH is another node's, it is about to end */
 	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
@@ -182,7 +161,7 @@ before_detach(Oid parent, Oid partition, const AlterTableCmd *cmd)
 	if (cmd->subtype == AT_DetachPartition)
 	{
 		/* the server would refuse the same partition, and another one with CONCURRENTLY */
-		if (is_received() && OidIsValid(leaving) &&
+		if (cvg_command_is_received() && OidIsValid(leaving) &&
 			(leaving == partition || castNode(PartitionCmd, cmd->def)->concurrent))
 			undo_detach(parent, leaving);
 	}
@@ -198,6 +177,18 @@ before_detach(Oid parent, Oid partition, const AlterTableCmd *cmd)
 				 errdetail("There is no pending concurrent detach on this node."),
 				 errhint("If it was begun on another node, or a migration has undone it, "
 						 "use DETACH PARTITION ... CONCURRENTLY again.")));
+}
+
+/* Return the tree of tables that a statement attaches to a replicated one, or detaches; or NIL. */
+static List *
+moved_tree(Node *stmt)
+{
+	const AlterTableStmt *alter = (AlterTableStmt *) stmt;
+	Oid			moved = IsA(stmt, AlterTableStmt) && alter->cmds != NIL ?
+		cvg_partition_named(linitial(alter->cmds)) : InvalidOid;
+
+	return OidIsValid(moved) && OidIsValid(own_partitioned_table(alter->relation)) ?
+		cvg_table_tree(moved, NoLock) : NIL;
 }
 
 /* Run a statement, after preparing for leaving partitions in its way.  A utility hook step. */
@@ -219,5 +210,7 @@ cvg_unfinished_detach_utility(CvgUtility *u)
 					cvg_table_tree(table, NoLock))
 			before_change(member);
 	}
+	foreach_oid(member, moved_tree(stmt))
+		before_change(member);
 	cvg_utility_go_on(u);
 }

@@ -453,7 +453,7 @@ cvg_partition_removed_arrived(const CvgNote *note)
 		late.seen = Max(late.seen, 0);
 	}
 
-	/* the rows that other nodes log again for this note must not reach the old partition here */
+	/* the rows of the old partition must not be taken for late ones */
 	cvg_background_check_table(root, true);
 
 	/* this leaves out a partition that is being detached, whose rows are about to go with it */

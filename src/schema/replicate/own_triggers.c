@@ -41,6 +41,7 @@
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
 #include "schema/replicate/subscribers.h"
+#include "schema/run/background.h"
 #include "schema/run/run_command.h"
 #include "schema/send/send_call.h"
 #include "storage/lmgr.h"
@@ -174,6 +175,8 @@ create_triggers(List *tree, CreateTrigStmt *stamp)
 void
 cvg_create_own_triggers(List *tree)
 {
+	foreach_oid(member, tree)
+		cvg_check_none_leaving(member);
 	create_triggers(tree, cvg_default_trigger(CVG_TRIGGER_STAMP, linitial_oid(tree)));
 }
 

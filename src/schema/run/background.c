@@ -96,6 +96,23 @@ cvg_leaving_partition(Oid relid)
 	return partition != NULL ? atooid(partition) : InvalidOid;
 }
 
+void
+cvg_check_none_leaving(Oid relid)
+{
+	Oid			partition = cvg_leaving_partition(relid);
+
+	if (OidIsValid(partition))
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("partition \"%s\" of table \"%s\" has an incomplete detach",
+						get_rel_name(partition), get_rel_name(relid)),
+				 errdetail("The command would pass it over, "
+						   "but replication needs all partitions to be defined alike."),
+				 errhint("Use ALTER TABLE %s DETACH PARTITION %s FINALIZE to complete the pending "
+						 "detach operation.",
+						 cvg_qualified_name(relid), cvg_qualified_name(partition))));
+}
+
 /* Is the statement an ALTER TABLE whose subcommands are all VALIDATE CONSTRAINT? */
 static bool
 only_validates(Node *stmt)

@@ -24,6 +24,9 @@ extern AlterTableCmd *cvg_concurrent_detach(Node *stmt);
 /* Return the partition of a table that has begun to be detached concurrently, or InvalidOid. */
 extern Oid	cvg_leaving_partition(Oid relid);
 
+/* ERROR if a table has such a partition. */
+extern void cvg_check_none_leaving(Oid relid);
+
 /* Is the statement of a kind that the background worker runs? */
 extern bool cvg_belongs_in_background(Node *stmt);
 
@@ -49,8 +52,8 @@ extern void cvg_background_announce_refresh(void);
 
 /*
  * Raise ERRCODE_LOCK_NOT_AVAILABLE while a pending command concerns a replicated table, so that a
- * note about the table waits.  With "routing", only a DETACH that has not begun counts, since rows
- * are still routed to its partition.
+ * note about the table waits.  With "routing", only a DETACH that has not begun counts, since its
+ * partition is not hidden yet.
  */
 extern void cvg_background_check_table(Oid relid, bool routing);
 

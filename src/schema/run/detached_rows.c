@@ -75,13 +75,14 @@ is_new_row(Detached *d, CvgSlice state)
 	return is_new;
 }
 
-/* Was a row written while the server hid its partition, and so under the partition's own name? */
+/* Is a row our own, and written while its partition was hidden, so under the partition's name? */
 static bool
-was_written_in_hiding(const Detached *d, TupleTableSlot *slot)
+was_written_in_hiding(const Detached *d, TupleTableSlot *slot, CvgSlice state)
 {
 	bool		isnull;
 
 	return TransactionIdIsValid(d->hidden_by) &&
+		cvg_slice_eq(cvg_rowstate_birth(state).replica, cvg_slice_cstring(cvg_db()->replica_id)) &&
 		TransactionIdFollowsOrEquals(DatumGetTransactionId(
 			slot_getsysattr(slot, MinTransactionIdAttributeNumber, &isnull)), d->hidden_by);
 }
@@ -103,7 +104,7 @@ send_if_unseen(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	if (state.len == 0 || !cvg_has_unseen_write(&d->unseen, state, true, &dot))
 		return true;
 	cvg_key_of_row(rel, slot, state, &key);
-	if (OidIsValid(d->root) && is_new_row(d, state) && !was_written_in_hiding(d, slot) &&
+	if (OidIsValid(d->root) && is_new_row(d, state) && !was_written_in_hiding(d, slot, state) &&
 		((cvg_is_applying() && cvg_apply_state()->resyncing) ||
 		 (cvg_shelf_find(CVG_QUARANTINE, cvg_rel_by_oid(d->root), &key, NULL, &kept) &&
 		  cvg_rowstate_knows(kept.state, state))))

@@ -549,6 +549,12 @@ cvg_command_is_issued(void)
 }
 
 bool
+cvg_command_is_received(void)
+{
+	return cvg_is_applying() || (cvg_is_suspended(CVG_DDL_SENDING) && cvg_outgoing == NULL);
+}
+
+bool
 cvg_command_may_be_sent(void)
 {
 	return cvg_outgoing != NULL && cvg_outgoing->why_local == NULL &&

@@ -74,6 +74,11 @@ extern bool cvg_copies_rows(Node *stmt);
 /* Is a command running that was issued here, under converge.replicate_ddl or by execute_ddl()? */
 extern bool cvg_command_is_issued(void);
 
+/*
+ * Does the running command come from another node?  It may run in the background, or by run_ddl().
+ */
+extern bool cvg_command_is_received(void);
+
 /* Is the running command one for all nodes, as far as is known yet? */
 extern bool cvg_command_may_be_sent(void);
 

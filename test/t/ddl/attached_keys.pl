@@ -88,6 +88,14 @@ for my $name (sort keys %scenes)
 	rows_ok($name);
 }
 
+scene('node_by_node', @loaded_locally);
+for my $node ($g->nodes)
+{
+	$node->sql(text_for("SET converge.replicate_ddl = off;\n$attach"));
+	$g->sync;
+}
+rows_ok('on each node by itself');
+
 # --- another node is writing --------------------------------------------------------------------
 scene('busy', @loaded_locally, 'INSERT INTO T_1 VALUES (8)');
 my ($writer, $migration) = map { $_->server->background_psql($_->dbname) } $b, $a;

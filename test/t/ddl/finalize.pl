@@ -12,7 +12,11 @@ my $s = Interruptions->new($g, partitioned => 1);
 $s->interrupt('ALTER TABLE T DETACH PARTITION T_1 CONCURRENTLY', waits => ['T'], by => 'cancel');
 $s->write($_, 'T_1') for $g->nodes;
 $g->sync;
-$s->run($a, 'ALTER TABLE T DETACH PARTITION T_1 FINALIZE');
+my $command = $a->sql(q{SELECT command FROM converge.diagnostics WHERE code = 'detach_unfinished'});
+is( $command,
+	$s->text('ALTER TABLE public.T DETACH PARTITION public.T_1 FINALIZE;'),
+	'check() prints the command');
+$s->run($a, $command);
 $s->ends_ok('the partition is detached with all its rows', tables => 'T T_1');
 
 Interruptions::end_sessions();

@@ -122,6 +122,21 @@ for my $form (sort keys %forms)
 	}
 }
 
+# two nodes are still running it, and each writes to the partition
+for my $form (sort keys %forms)
+{
+	my $s = Interruptions->new($g, partitioned => 1, @{ $forms{$form} });
+	my @readers = map { $s->block($_, 'T'); $s->{blocker} } $b, $c;
+	$s->run($a, $detach);
+	$_->wait_for($is_pending) for $b, $c;
+	$s->write($_, 'T_1') for $b, $c;
+	$g->sync;
+	my $rows = $s->text('SELECT id, v FROM T_1 ORDER BY id');
+	is($b->sql($rows), $c->sql($rows), "$form: they have each other's writes meanwhile");
+	$_->query_safe('COMMIT') for @readers;
+	detached_ok($s, "$form: two nodes have written while they ran it");
+}
+
 # --- other commands meanwhile -------------------------------------------------------------------
 my $s = pending();
 $b->as_owner->fails_ok(
@@ -171,6 +186,21 @@ for my $form (sort keys %forms)
 		detached_ok($s, "$form: and it can be run again");
 	}
 }
+
+# a table that is not replicated yet would get our triggers on its other partitions only
+$s = Interruptions->new($g, partitioned => 1);
+$s->run(
+	$a,
+	q{SELECT converge.make_local('T')},
+	'CREATE TABLE T_all (LIKE T INCLUDING ALL) PARTITION BY RANGE (id)');
+$s->interrupt($detach, waits => ['T'], by => 'cancel');
+$a->as_owner->fails_ok(
+	$s->text($_), '55000',
+	qr/incomplete detach.*HINT: .*FINALIZE/s,
+	"refused for a local table: $_"
+) for q{SELECT converge.replicate('T')}, 'ALTER TABLE T_all ATTACH PARTITION T DEFAULT';
+$s->run($a, 'DROP TABLE T, T_all');
+$s->ends_ok('nothing is left of that', tables => '');
 
 $s = pending();
 $s->run($a, 'TRUNCATE T');

@@ -51,6 +51,22 @@ SELECT CASE WHEN p.error IS NULL THEN 'ok' ELSE 'warn' END AS level,
 FROM converge.pending_commands p JOIN converge.commands c ON c.id = p.id
     LEFT JOIN converge_internal.quotable_commands q ON q.id = c.id;
 
+-- code: detach_unfinished
+-- needs: pg_inherits WHERE inhdetachpending
+SELECT 'warn' AS level,
+    format('table %s', i.inhparent::regclass) AS subject,
+    format('partition %s is hidden on this node by a DETACH CONCURRENTLY that has not ended',
+        i.inhrelid::regclass) AS finding,
+    'If that is no longer running, this command detaches the partition on all nodes.' AS hint,
+    format('ALTER TABLE %s DETACH PARTITION %s FINALIZE;',
+        converge_internal.qualified(i.inhparent), converge_internal.qualified(i.inhrelid))
+        AS command
+FROM pg_inherits i
+WHERE i.inhdetachpending
+    AND pg_partition_root(i.inhparent) IN (SELECT t."table" FROM converge.tables t)
+    AND NOT EXISTS (SELECT FROM converge.pending_commands p
+        WHERE p.relid = i.inhparent AND p.detaches);
+
 -- code: migration_rows_twice
 -- needs: converge.conflict_log
 SELECT 'warn' AS level,
