@@ -90,14 +90,14 @@ $before->all(
 	'CREATE TABLE t (id serial PRIMARY KEY, v text, n int NOT NULL DEFAULT 0); CREATE SCHEMA more;
 	CREATE TABLE more.u (id serial PRIMARY KEY)'
 );
-my $may_collide = qr/uses a sequence that can generate the same values/;
-like(
-	($x->try(q{SELECT converge.replicate('t')}))[2],
-	qr/^[^\n]*WARNING:  column id of table public.t $may_collide/,
-	'replicate() gives its advice');
-$y->sql(q{SELECT converge.replicate('t')});
+$x->fails_ok(
+	q{SELECT converge.replicate('t')},
+	'55000',
+	qr/can get the same values on other nodes/,
+	'replicate() refuses a key that may collide');
 $x->sql('SELECT converge.own_sequences(1, 2)');
 $y->sql('SELECT converge.own_sequences(2, 2)');
+$_->sql(q{SELECT converge.replicate('t')}) for $x, $y;
 $before->all(
 	q{SELECT converge.replicate_schema('more'); SELECT converge.set_strategy('t', 'n', 'counter')});
 $_->sql(q{INSERT INTO t (v) VALUES ('v'); INSERT INTO more.u DEFAULT VALUES}) for $x, $y;

@@ -312,7 +312,7 @@ well_ok('the limit of the log is higher');
 # --- versions -------------------------------------------------------------------------------------
 my ($version) = $a->sql("SELECT extversion FROM pg_extension WHERE extname = 'pg_converge'");
 $b->sql("UPDATE pg_extension SET extversion = '2.0.0' WHERE extname = 'pg_converge'");
-my $still_old = qr/this database still has version 1\.1\.0/;
+my $still_old = qr/this database still has version 2\.0\.0/;
 found_ok(
 	$b,
 	'SQL objects of another version',
@@ -324,7 +324,7 @@ $b->sql('SELECT pg_terminate_backend(pid) FROM pg_stat_activity '
 found_ok(
 	$a,
 	'a node of another version',
-	qr/^warn node b: node runs pg_converge 1\.1\.0, but this node runs \Q$version\E$/m);
+	qr/^warn node b: node runs pg_converge 2\.0\.0, but this node runs \Q$version\E$/m);
 $b->sql("UPDATE pg_extension SET extversion = '$version' WHERE extname = 'pg_converge'");
 well_ok('all nodes have the same version');
 
