@@ -55,6 +55,7 @@
 #include "node/catalog/meta.h"
 #include "node/catalog/node.h"
 #include "node/catalog/origins.h"
+#include "node/catalog/pending_commands.h"
 #include "node/catalog/pending_erasures.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
@@ -286,6 +287,19 @@ drop_tombstone_batch(CvgDb *db)
 	return dropped + (sweep.in_packs ? drop_pack_batch() : 0);
 }
 
+/* Is a DETACH queued?  At its end it repeats our deletes, which it finds by their tombstones. */
+static bool
+is_detaching(void)
+{
+	bool		any = false;
+
+	cvg_sql_begin();
+	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
+		any |= pending->detaches;
+	cvg_sql_end();
+	return any;
+}
+
 /*
  * Continue the sweep with one batch, and with more for a while if that pays.  After it ends, another
  * begins when the stable clock has grown far enough.
@@ -303,6 +317,8 @@ drop_tombstones(CvgDb *db)
 		return;
 	}
 	if (sweep.done && !another_sweep_may_pay(db))
+		return;
+	if (is_detaching())
 		return;
 	if (sweep.done || (sweep.relid == InvalidOid && !sweep.in_packs))
 	{

@@ -20,6 +20,7 @@
 #include "node/backend/errors.h"
 #include "node/catalog/doubts.h"
 #include "node/catalog/history.h"
+#include "node/catalog/pending_commands.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
 #include "node/catalog/unchecked_tables.h"
@@ -38,7 +39,18 @@ pg_noinline static void
 raise_not_replicated(const CvgDescriptor *theirs)
 {
 	bool		at_branch = cvg_own_branch() != NULL;
+	Oid			relid = cvg_relation_named(cvg_slice_string(theirs->schema),
+										   cvg_slice_string(theirs->table));
 
+	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
+	{
+		if (pending->detaches && list_member_oid(cvg_ancestors(relid), pending->relid))
+			ereport(ERROR,
+					(errcode(ERRCODE_LOCK_NOT_AVAILABLE),
+					 errmsg("changes of table \"%s\" wait until it has been detached on this node",
+							get_rel_name(relid)),
+					 errhint("See converge.pending_commands.")));
+	}
 	if (OidIsValid(cvg_replicated_oid(theirs->schema, theirs->table)))
 		ereport(ERROR,
 				(errcode(ERRCODE_UNDEFINED_TABLE),

@@ -133,6 +133,9 @@ for my $form (sort keys %forms)
 	$g->sync;
 	my $rows = $s->text('SELECT id, v FROM T_1 ORDER BY id');
 	is($b->sql($rows), $c->sql($rows), "$form: they have each other's writes meanwhile");
+
+	# by then, all nodes could have dropped the tombstones of those deletes
+	Converge::wait_until('a has no tombstones', sub { $a->tombstones == 0 });
 	$_->query_safe('COMMIT') for @readers;
 	detached_ok($s, "$form: two nodes have written while they ran it");
 }
