@@ -16,6 +16,7 @@
  * NOTICE, or "" for none.  ERROR if the statement is not sent but has changed a replicated table.
  * stmt and text are what the other nodes are to run.
  */
+[[gnu::nonnull(1)]]
 extern void cvg_send_statement(CvgUtility *u, Node *stmt, const char *text, const char *why_local);
 
 /* Run and send a command for execute_ddl(), and return its id.  ERROR if it cannot be sent. */

@@ -17,6 +17,7 @@
 #include "node/compat.h"
 
 #include "node/sql/sql.h"
+#include "schema/run/rights.h"
 #include "schema/run/run_command.h"
 #include "schema/send/command_objects.h"
 #include "schema/send/send_as.h"

@@ -94,6 +94,9 @@ for my $node ($g->nodes)
 	$node->sql(text_for("SET converge.replicate_ddl = off;\n$attach"));
 	$g->sync;
 }
+
+# the rows that have come before a node's own ATTACH are merged in the background
+$_->wait_for('SELECT count(*) FROM converge.quarantined_rows', '0') for $g->nodes;
 rows_ok('on each node by itself');
 
 # --- another node is writing --------------------------------------------------------------------
