@@ -88,6 +88,7 @@ SQL_PARTS += src/group/members/dumped_horizons.sql
 SQL_PARTS += src/group/setup/dump_tombstones.sql
 SQL_PARTS += src/api/check/id_shares.sql
 SQL_PARTS += src/api/mend/mend.sql
+SQL_PARTS += src/api/mend/access_choices.sql
 SQL_PARTS += src/api/check/losses.sql
 SQL_PARTS += src/api/advise/application.sql
 SQL_PARTS += src/api/advise/rules.sql

@@ -70,6 +70,25 @@ CREATE VIEW converge_internal.losses_at_branch AS
 COMMENT ON VIEW converge_internal.losses_at_branch IS
     'internal: if this node is a branch, how many losses of each table nobody has reviewed';
 
+-- The clients for which this node's replication waits.  "waiter" is 'apply', 'command' for the
+-- worker that runs commands in the background, or the pid of a migration.
+CREATE FUNCTION converge_internal.own_waits() RETURNS jsonb
+    LANGUAGE sql VOLATILE SECURITY DEFINER SET search_path TO pg_catalog, pg_temp SET jit TO off
+    AS $$
+    SELECT jsonb_object_agg(w.waiter, c.cause)
+    FROM (SELECT CASE a.backend_type WHEN 'pg_converge receiver' THEN 'apply'
+                WHEN 'pg_converge command runner' THEN 'command' ELSE a.pid::text END, a.pid
+            FROM pg_stat_activity a
+            WHERE a.datname = current_database() AND a.wait_event_type = 'Lock'
+                AND (a.backend_type IN ('pg_converge receiver', 'pg_converge command runner')
+                    OR a.pid IN (SELECT l.pid FROM converge.migration_locks l
+                        JOIN converge.node n USING (node_name)))) w (waiter, pid),
+        converge_internal.wait_cause(w.pid) c (cause)
+    WHERE c.cause IS NOT NULL
+    $$;
+COMMENT ON FUNCTION converge_internal.own_waits() IS
+    'internal: the clients that hold up apply, background commands and migrations on this node';
+
 CREATE TABLE converge.peer_facts (
     node_name text PRIMARY KEY,
     heard_at timestamptz NOT NULL,
@@ -107,6 +126,12 @@ CREATE VIEW converge_internal.own_facts AS
         'settings', (SELECT jsonb_object_agg(s.name, jsonb_build_array(s.value, s.is_default))
             FROM converge_internal.group_settings() s WHERE s.is_compared),
         'properties', converge_internal.properties(),
+        'database', current_database(),
+        'roles', (SELECT COALESCE(jsonb_agg(r), '[]') FROM converge_internal.own_roles r),
+        'waits', converge_internal.own_waits(),
+        'subscribed', (SELECT COALESCE(jsonb_agg(DISTINCT r.name), '[]')
+            FROM converge.subscribed_tables s
+                JOIN converge_internal.replicated_names r ON r.relid = s."table"),
         'acknowledged', (SELECT COALESCE(jsonb_agg(jsonb_build_object(
                 'name', a.name, 'subject', a.subject, 'clock', a.clock::text)), '[]')
             -- those of the peers are passed on, for the nodes that have no link with them
@@ -237,12 +262,30 @@ CREATE VIEW converge_internal.own_access AS
 COMMENT ON VIEW converge_internal.own_access IS
     'internal: hashes of owners and privileges, to compare with those of peers';
 
+-- The privileges on each object as a sorted array, without what own_access ignores and those of the
+-- owner.  An item has the column or '', the role or '' for PUBLIC, the privilege, and whether it
+-- may be granted.
+CREATE VIEW converge_internal.own_grants AS
+    SELECT o.name, COALESCE(jsonb_agg(DISTINCT jsonb_build_array(o.part, COALESCE(g.rolname, ''),
+            a.privilege_type, a.is_grantable)) FILTER (WHERE a.privilege_type <> 'MAINTAIN'
+                AND a.grantee <> o.owner AND g.rolsuper IS NOT TRUE), '[]') AS grants
+    FROM converge_internal.object_privileges o
+        LEFT JOIN aclexplode(NULLIF(o.acl, '{}')) a ON true
+        LEFT JOIN pg_roles g ON g.oid = a.grantee
+    WHERE o.kind <> 'defaults'
+    GROUP BY o.name;
+COMMENT ON VIEW converge_internal.own_grants IS
+    'internal: the privileges on the objects that nodes have in common';
+
 -- For each replicated table, hashes of its columns, defaults, constraints, triggers and policies.
 -- All but the first include the text of expressions, which depends on the server's version.
 -- Nodes of different releases compare these hashes, so the texts must stay as they are.
 CREATE VIEW converge_internal.own_definitions AS
     SELECT jsonb_build_object('server', current_setting('server_version_num')::int4 / 10000,
         'access', (SELECT jsonb_object_agg(a.name, a.hashes) FROM converge_internal.own_access a),
+        'grants', (SELECT jsonb_agg(g ORDER BY g.grants) FROM (
+            SELECT grants, jsonb_agg(name ORDER BY name) AS objects
+            FROM converge_internal.own_grants GROUP BY grants) g),
         'tables', COALESCE(jsonb_object_agg(r.name, (
         SELECT jsonb_agg(left(md5(d.text), 6) ORDER BY d.place) FROM (
             SELECT 1 AS place, string_agg(concat_ws(' ', a.attname,
@@ -338,6 +381,15 @@ CREATE VIEW converge_internal.current_facts AS
         AND (f.heard_at >= converge_internal.facts_valid_since()
             OR f.node_name IN (SELECT s.peer FROM converge.stuck_entries s));
 COMMENT ON VIEW converge_internal.current_facts IS 'internal: what peers have just reported';
+
+CREATE VIEW converge_internal.known_waits AS
+    SELECT n.node_name, w.key AS waiter, w.value::int4 AS cause
+    FROM (SELECT o.node_name, converge_internal.own_waits() FROM converge.node o
+        UNION ALL SELECT f.node_name, f.about -> 'waits' FROM converge_internal.current_facts f)
+            n (node_name, waits),
+        jsonb_each(NULLIF(n.waits, 'null')) w;
+COMMENT ON VIEW converge_internal.known_waits IS
+    'internal: converge_internal.own_waits() of this node and of its peers';
 
 -- Returns the configuration tables of extensions and the user mappings that differ on a peer.
 -- Everybody may see that something differs, but no hash.  A table counts only if both nodes have

@@ -149,6 +149,21 @@ CREATE VIEW converge_internal.own_properties AS
 COMMENT ON VIEW converge_internal.own_properties IS 'internal: the properties of this database';
 GRANT SELECT ON converge_internal.own_properties TO PUBLIC;
 
+-- The roles of this server, with what pg_roles says of their rights; that has no
+-- password.  Each node has its own peer roles.
+CREATE VIEW converge_internal.own_roles AS
+    SELECT r.rolname::text COLLATE "default" AS name, r.rolsuper AS is_superuser,
+        NOT r.rolsuper AND has_function_privilege(r.oid, to_regprocedure('converge.hello(bytea)'),
+            'EXECUTE') AS is_peer,
+        u.oid IS NOT NULL AS is_named, r.rolcanlogin AS can_login,
+        COALESCE(r.rolvaliduntil, 'infinity') AS valid_until, r.rolbypassrls AS bypasses_rls,
+        ARRAY(SELECT DISTINCT pg_get_userbyid(m.roleid)::text COLLATE "default"
+            FROM pg_auth_members m WHERE m.member = r.oid) AS member_of
+    FROM pg_roles r LEFT JOIN converge_internal.database_roles u ON u.oid = r.oid
+    WHERE r.rolname !~ '^pg_';
+COMMENT ON VIEW converge_internal.own_roles IS
+    'internal: the roles of this server; "is_named" says that they have to do with this database';
+
 CREATE FUNCTION converge_internal.properties() RETURNS jsonb
     LANGUAGE sql VOLATILE PARALLEL UNSAFE SET search_path TO pg_catalog, pg_temp SET jit TO off
     AS $$

@@ -49,16 +49,22 @@ CREATE FUNCTION converge_internal.stat_get_stuck(
 COMMENT ON FUNCTION converge_internal.stat_get_stuck() IS
     'internal: for the view converge.stuck_entries';
 
+CREATE FUNCTION converge_internal.wait_cause(pid int4) RETURNS int4
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'wait_cause';
+COMMENT ON FUNCTION converge_internal.wait_cause(int4) IS
+    'internal: the client at the end of the lock waits of a process; null if there is none';
+
 CREATE VIEW converge.stuck_entries AS
     SELECT s.peer, s.origin, s.seq, s.committed_at, s."table", s.operation, s.key,
         s.sqlstate, s.error, s.context, s.attempts, s.since, b.blocked_by,
         CASE WHEN s.can_quarantine
             THEN pg_catalog.format('SELECT converge.quarantine_stuck(%L)', s.peer)
-        WHEN s.sqlstate OPERATOR(pg_catalog.=) '55P03' AND b.blocked_by[1] OPERATOR(pg_catalog.>) 0
-            THEN pg_catalog.format('SELECT pg_terminate_backend(%s)', b.blocked_by[1])
+        WHEN s.sqlstate OPERATOR(pg_catalog.=) '55P03' AND b.cause IS NOT NULL
+            THEN pg_catalog.format('SELECT pg_terminate_backend(%s)', b.cause)
         END AS command
     FROM converge_internal.stat_get_stuck() s,
-        LATERAL (SELECT pg_catalog.pg_blocking_pids(s.pid) AS blocked_by) b;
+        LATERAL (SELECT pg_catalog.pg_blocking_pids(s.pid) AS blocked_by,
+            converge_internal.wait_cause(s.pid) AS cause) b;
 COMMENT ON VIEW converge.stuck_entries IS
     'one row per peer whose next transaction cannot be applied, with the failing change and its '
     'error';

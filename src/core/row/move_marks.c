@@ -97,6 +97,16 @@ cvg_stored_lineage(CvgSlice state, CvgLineage *lineage)
 	return true;
 }
 
+bool
+cvg_is_same_move(CvgSlice a, CvgSlice b)
+{
+	CvgLineage	of_a;
+	CvgLineage	of_b;
+
+	return a.len > 0 && b.len > 0 && cvg_stored_lineage(a, &of_a) && cvg_stored_lineage(b, &of_b) &&
+		cvg_move_tags_equal(&of_a.tag, &of_b.tag);
+}
+
 CvgLineage
 cvg_first_lineage(CvgSlice key, CvgSlice state)
 {

@@ -75,6 +75,9 @@ extern char *cvg_move_tag_text(const CvgMoveTag *tag, char *text);
 /* Set *lineage to what a state has stored.  Returns false if it has no tag. */
 extern bool cvg_stored_lineage(CvgSlice state, CvgLineage *lineage);
 
+/* Have both states the same stored tag?  Two inserts of a key are then one move, made twice. */
+extern bool cvg_is_same_move(CvgSlice a, CvgSlice b);
+
 /* Return the lineage of a row that has never moved.  All nodes must spell the key alike. */
 extern CvgLineage cvg_first_lineage(CvgSlice key, CvgSlice state);
 

@@ -394,18 +394,22 @@ CVG_FUNCTION(facts)
 	CvgTrusted	caller;
 	CvgBuf		buf;
 	uint64		known;
+	bool		is_for_branch;
 	int			nest;
 
 	cvg_check_peer("facts");
 	cvg_check_request(cvg_facts_request_decode(PG_GETARG_CVG_SLICE(0), &known, NULL),
 					  "request for facts");
+	is_for_branch = cvg_caller_branch() != NULL;
 	nest = cvg_limit_lock_waits();
 	caller = cvg_trusted_begin();
-	(void) cvg_sql("SELECT (about OPERATOR(pg_catalog.||) "
+	(void) cvg_sql("SELECT (about OPERATOR(pg_catalog.-) $4::pg_catalog.text[] "
+				   "OPERATOR(pg_catalog.||) "
 				   "pg_catalog.jsonb_build_object('definitions', $1::pg_catalog.jsonb, "
 				   "'inbound', $2::pg_catalog.jsonb, 'aside', $3))::pg_catalog.text "
 				   "FROM converge_internal.own_facts",
-				   "ssb", cvg_own_definitions(), cvg_inbound_names(), cvg_stands_aside(db));
+				   "ssbs", cvg_own_definitions(), cvg_inbound_names(), cvg_stands_aside(db),
+				   is_for_branch ? "{roles,waits}" : "{}");
 	facts.about = cvg_slice_cstring(MemoryContextStrdup(caller.mcxt, cvg_sql_text(0, 1)));
 	cvg_trusted_end(&caller);
 	AtEOXact_GUC(true, nest);

@@ -5,7 +5,7 @@
  *
  * It has two ways to examine a foreign key, and leaves the result in converge.orphan_searches:
  *
- * - A *probe* looks up the children of the deleted and the quarantined parents, by an index.  That
+ * - A *probe* looks up the children of the deleted parents, by an index.  That
  *   finds most orphans within seconds, whatever the size of the tables.  A delete is probed until
  *   all nodes have it, and we have all that they wrote before.
  * - A *search* reads both tables.  It finds the other orphans too: those of a key without an index,
@@ -40,6 +40,7 @@
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "replication/reports/reports.h"
+#include "storage/loss/foreign_keys.h"
 #include "storage/loss/late_children.h"
 #include "storage/loss/orphan_keys.h"
 #include "storage/quarantine/quarantine.h"
@@ -330,6 +331,10 @@ probe(void *arg)
 	/* the reports that a branch has prove nothing; the snapshot must be newer than they are */
 	if (db != NULL && cvg_own_branch() == NULL)
 		(void) cvg_members_stable(db, job->began_at, &settled);
+
+	/* a quarantined parent that is discarded leaves a tombstone with its old state */
+	if (job->key != NULL && cvg_shelf_maybe_quarantined(cvg_root_table(job->key->parent), NULL))
+		settled = cvg_slice("", 0);
 	PushActiveSnapshot(GetLatestSnapshot());
 	if (job->key != NULL)
 		record->found = cvg_probe_orphans(job->key, record->settled);

@@ -28,6 +28,7 @@
  */
 #include "node/compat.h"
 
+#include "core/row/move_marks.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/losses.h"
 #include "node/catalog/meta.h"
@@ -542,7 +543,7 @@ loss_to_delete(const ConflictContext *j, bool written_here)
 
 /*
  * Record the losses of a conflict in which the row is alive in both versions: one for each column,
- * or one for the whole row if both nodes have inserted it.
+ * or one for the whole row if both nodes have inserted it, other than by moving the same row.
  *
  * If one node has deleted the row and inserted it again, nothing is merged.  A write to a merging
  * column is then lost to that delete, which is also what its writer records.
@@ -552,7 +553,8 @@ judge_writes(const ConflictContext *j)
 {
 	bool		inserted = j->w->is_reborn ||
 		(j->w->at.is_insert && !has_seen(&j->there, birth_of(&j->here)) &&
-		 !has_seen(&j->here, birth_of(&j->there)));
+		 !has_seen(&j->here, birth_of(&j->there)) &&
+		 !cvg_is_same_move(j->here.state, j->there.state));
 	bool		differ = j->w->is_reborn && (j->rel->has_strategies || j->rel->desc->merges);
 	const RowVersion *canceled = canceled_version(j);
 	bool		is_missed = false;

@@ -17,6 +17,7 @@
 
 #include "access/xact.h"
 #include "core/log/incarnation.h"
+#include "core/row/move_marks.h"
 #include "core/schema/tables.h"
 #include "node/backend/errors.h"
 #include "node/catalog/descriptors.h"
@@ -391,7 +392,9 @@ conflict_type(RowWork *w)
 	CvgOp		op = remote_op(w);
 
 	if (op == CVG_OP_INSERT && (w->at.location == CVG_ROW_LIVE || w->at.location == CVG_ROW_QUARANTINED))
-		return concurrent || w->at.found.state.len == 0 ? CVG_CT_INSERT_EXISTS : CVG_CT_NONE;
+		return !concurrent && w->at.found.state.len > 0 ? CVG_CT_NONE :
+			!w->is_reborn && cvg_is_same_move(w->at.found.state, w->change->state) ?
+			CVG_CT_UPDATE_ORIGIN_DIFFERS : CVG_CT_INSERT_EXISTS;
 	if (op == CVG_OP_INSERT && w->at.location == CVG_ROW_ABSENT && w->at.alive && w->ap->twin_entry &&
 		!cvg_slice_eq(w->map->theirs->schema, cvg_slice_cstring(CVG_SCHEMA)))
 		return CVG_CT_INSERTED_TWICE;

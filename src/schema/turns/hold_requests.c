@@ -37,6 +37,7 @@
 #include "node/catalog/pending_commands.h"
 #include "node/catalog/replicated.h"
 #include "node/shmem/join_state.h"
+#include "node/sql/wait_causes.h"
 #include "schema/turns/claim_names.h"
 #include "schema/turns/deadlocks.h"
 #include "schema/turns/hold_requests.h"
@@ -285,7 +286,7 @@ look_for_lockers(CvgDb *db, Request *request, List *missing)
 /*
  * Name a process in the answer as the obstacle, with the claim that it blocks and the migrator that
  * it waits for (or 0).  An earlier obstacle is replaced only by one that says more about a
- * deadlock.
+ * deadlock.  The pid is only for people, so it is that of the client who causes the wait.
  */
 static void
 name_obstacle(CvgHoldAnswer *answer, uint32 name, pid_t pid, int64 waits_for)
@@ -293,7 +294,7 @@ name_obstacle(CvgHoldAnswer *answer, uint32 name, pid_t pid, int64 waits_for)
 	if (answer->name != 0 && (waits_for == 0 || answer->waits_for == answer->migrator))
 		return;
 	answer->name = Max(name, 1);
-	answer->pid = pid;
+	answer->pid = cvg_wait_cause(pid);
 	answer->waits_for = waits_for;
 }
 

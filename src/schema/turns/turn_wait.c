@@ -378,7 +378,8 @@ describe_wait(const NodeWait *a)
 	if (a->what == CVG_TURN_OTHER)
 		return psprintf("The migration was waiting for another one, in %s on node \"%s\".", who,
 						a->name);
-	return psprintf("The migration was waiting for %s on node \"%s\", which has locked %s.", who,
+	return psprintf("The migration was waiting for %s on node \"%s\", which has locked %s, or "
+					"holds up a process that has.", who,
 					a->name, table == NULL ? "a table" :
 					psprintf("table \"%s\"", get_rel_name(table->relid)));
 }

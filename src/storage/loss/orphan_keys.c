@@ -259,6 +259,59 @@ selection_sql(Oid rootid)
 	return psprintf("pg_catalog.concat(%s)", parts);
 }
 
+/* Return a key as a CvgForeignKey; NULL if it is temporal, or its parent is not replicated. */
+static const CvgForeignKey *
+key_with_tombstones(const CvgOrphanKey *key)
+{
+	Oid			parent = cvg_root_table(key->parent);
+
+	foreach_ptr(CvgForeignKey, other,
+				cvg_registration_find(parent, NULL) ? cvg_foreign_keys_to(parent) : NIL)
+	{
+		if (other->id == key->id)
+			return other;
+	}
+	return NULL;
+}
+
+/* The argument of exclude_batch(). */
+typedef struct Exclusion
+{
+	const CvgForeignKey *foreign;
+	CvgColumnArrays *arrays;
+	MemoryContext mcxt;			/* for the result */
+	const char *condition;		/* the result */
+} Exclusion;
+
+/* Make the condition that no row of one batch is referred to.  A CvgShelvedBatchFn. */
+static bool
+exclude_batch(List *rows, void *arg)
+{
+	Exclusion  *e = arg;
+	MemoryContext old = MemoryContextSwitchTo(e->mcxt);
+
+	e->condition = psprintf("NOT %s", cvg_refers_to_shelved(e->foreign, rows, e->arrays));
+	MemoryContextSwitchTo(old);
+	return false;
+}
+
+/*
+ * Return the condition that the parent of "c" is not quarantined, and add its parameters to
+ * *arrays.  Such a parent has a finding of its own, and is what has to be repaired.  Of very many,
+ * only one batch counts.
+ */
+static const char *
+parent_is_gone(const CvgOrphanKey *key, CvgColumnArrays *arrays)
+{
+	Exclusion	e = {NULL, arrays, CurrentMemoryContext, "true"};
+
+	if (cvg_shelf_maybe_quarantined(cvg_root_table(key->parent), NULL) &&
+		(e.foreign = key_with_tombstones(key)) != NULL)
+		cvg_shelf_in_batches(CVG_QUARANTINE, e.foreign->parent, cvg_slice(NULL, 0), exclude_batch,
+							 &e);
+	return e.condition;
+}
+
 /* Find orphans among the rows "c" that meet a condition, which has these parameters. */
 static char *
 find_orphans(const CvgOrphanKey *key, const char *condition, CvgColumnArrays *arrays)
@@ -281,7 +334,9 @@ find_orphans(const CvgOrphanKey *key, const char *condition, CvgColumnArrays *ar
 char *
 cvg_search_orphans(const CvgOrphanKey *key)
 {
-	return find_orphans(key, "true", &(CvgColumnArrays) {0});
+	CvgColumnArrays arrays = {0};
+
+	return find_orphans(key, parent_is_gone(key, &arrays), &arrays);
 }
 
 /* The argument and result of look_for_any(). */
@@ -297,8 +352,10 @@ static void
 look_for_any(void *arg)
 {
 	AnyOrphan  *any = arg;
-	char	   *query = psprintf("SELECT %s AND (%s)", cvg_orphan_clauses(any->key),
-								 any->among != NULL ? any->among : "true");
+	CvgColumnArrays arrays = {0};
+	char	   *query = psprintf("SELECT %s AND (%s) AND %s", cvg_orphan_clauses(any->key),
+								 any->among != NULL ? any->among : "true",
+								 parent_is_gone(any->key, &arrays));
 	int			nest = 0;
 	CvgAsOwner	outer;
 	Portal		portal;
@@ -306,7 +363,7 @@ look_for_any(void *arg)
 	cvg_pin_setting(&nest, any->among == NULL, "lock_timeout", "1ms");
 	cvg_pin_setting(&nest, any->among == NULL, "enable_seqscan", "off");
 	cvg_pin_setting(&nest, any->among == NULL, "jit", "off");
-	portal = cvg_orphan_cursor(any->key, query, 0, NULL, NULL, &outer);
+	portal = cvg_orphan_cursor(any->key, query, arrays.n, arrays.types, arrays.values, &outer);
 	SPI_cursor_fetch(portal, true, 1);
 	any->exists = SPI_processed > 0;
 	cvg_orphan_cursor_close(portal, &outer);
@@ -331,24 +388,9 @@ cvg_has_orphans(const CvgOrphanKey *key, ErrorData **error)
 }
 
 /* ----------------------------------------------------------------
- *		Deleted and quarantined parents
+ *		Deleted parents
  * ----------------------------------------------------------------
  */
-
-/* Return a key as a CvgForeignKey; NULL if it is temporal, or its parent is not replicated. */
-static const CvgForeignKey *
-key_with_tombstones(const CvgOrphanKey *key)
-{
-	Oid			parent = cvg_root_table(key->parent);
-
-	foreach_ptr(CvgForeignKey, other,
-				cvg_registration_find(parent, NULL) ? cvg_foreign_keys_to(parent) : NIL)
-	{
-		if (other->id == key->id)
-			return other;
-	}
-	return NULL;
-}
 
 bool
 cvg_can_probe(const CvgOrphanKey *key)
@@ -423,10 +465,7 @@ cvg_probe_orphans(const CvgOrphanKey *key, CvgSlice settled)
 
 	if (probe.foreign == NULL)
 		return NULL;
-	cvg_shelf_in_batches(CVG_QUARANTINE, probe.foreign->parent, cvg_slice(NULL, 0), probe_batch,
-						 &probe);
-	if (probe.found == NULL)
-		cvg_shelf_in_batches(CVG_TOMBSTONES, probe.foreign->parent, settled, probe_batch, &probe);
+	cvg_shelf_in_batches(CVG_TOMBSTONES, probe.foreign->parent, settled, probe_batch, &probe);
 	return probe.found;
 }
 

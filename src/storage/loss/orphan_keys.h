@@ -71,7 +71,10 @@ extern void cvg_orphan_cursor_close(Portal portal, const CvgAsOwner *outer);
 /* Return the names of the columns by which replication, or else a primary key, identifies rows. */
 extern List *cvg_key_column_names(Oid rootid);
 
-/* Find orphans by reading both tables.  ERROR if the table's owner cannot read all their rows. */
+/*
+ * Find orphans by reading both tables.  ERROR if the table's owner cannot read all their rows.
+ * This and the next two functions leave out the children of quarantined rows.
+ */
 extern char *cvg_search_orphans(const CvgOrphanKey *key);
 
 /* Does any row violate a key?  If the search fails, this is false, and *error is set. */
@@ -90,7 +93,7 @@ typedef bool (*CvgShelvedBatchFn) (List *rows, void *arg);
 extern void cvg_shelf_in_batches(CvgShelf shelf, Oid relid, CvgSlice settled, CvgShelvedBatchFn fn,
 								 void *arg);
 
-/* Find the orphans of quarantined parents, and of deleted ones that "settled" does not cover. */
+/* Find the orphans of the deleted parents that "settled" does not cover. */
 extern char *cvg_probe_orphans(const CvgOrphanKey *key, CvgSlice settled);
 
 /* Record the deleted parents that rows refer to as losses, which outlast the tombstones. */

@@ -81,7 +81,14 @@ my @cases = (
 		refused => $whole_rows
 	},
 	{ name => 'partitions', table => "$key $parted" },
-	{ name => 'partitions through their root', table => "$key $parted", publish => $root },
+
+	# 18.6 warns of each row that fires an AFTER trigger there, which hangs parallel apply
+	{
+		name => 'partitions through their root',
+		table => "$key $parted",
+		publish => $root,
+		with => 'streaming = on'
+	},
 	{
 		name => 'partitions without a key',
 		table => "$keyless $parted_full",

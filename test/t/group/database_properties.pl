@@ -70,13 +70,17 @@ END
 
 my $findings = "FROM converge.diagnostics WHERE code = 'database_differs'";
 is($london->sql("SET ROLE web; SELECT count(*), count(command) $findings"),
-	'6|4', 'check() names the properties that were not copied');
+	'6|3', 'check() names the properties that were not copied');
 unlike($_->sql("SELECT * $findings; TABLE converge.peer_facts"),
 	qr/sesame/, $_->name . ' shows no secret')
   for $paris, $london;
 $london->sql('CREATE ROLE analyst');
 $london->sql(
-	$london->sql("SELECT command $findings") . "ALTER DATABASE shop SET app.jwt_secret = 'sesame'");
+	join "\n",
+	$london->sql("SELECT command FROM converge.choices() WHERE choice = 'allow'"),
+	$london->sql("SELECT command $findings AND command !~ '^SELECT'"),
+	$london->sql("SELECT what_to_do $findings AND command IS NULL") =~ /^-- (ALTER .*)/mg,
+	"ALTER DATABASE shop SET app.jwt_secret = 'sesame'");
 is($_->sql("SELECT finding $findings"),
 	'', 'after the commands of check(), nothing differs on ' . $_->name)
   for $paris, $london;
@@ -91,11 +95,13 @@ like(dumped($paris), qr/SET SESSION AUTHORIZATION "Mi grator"/, 'a dump has the 
 is(dumped($london), dumped($paris), 'both nodes dump the same properties');
 
 $london->sql("GRANT CONNECT ON DATABASE shop TO PUBLIC; ALTER DATABASE shop SET work_mem = '9MB'");
-is( $london->sql("SELECT command $findings AND level = 'warn'"),
-	'REVOKE CONNECT ON DATABASE shop FROM PUBLIC;',
+like(
+	$london->sql($london->sql("SELECT command $findings AND level = 'warn'")),
+	qr/\A.*this node:\|REVOKE CONNECT ON DATABASE shop FROM PUBLIC;$/m,
 	'check() notices a later difference in privileges');
-is( $paris->sql("SELECT level, command $findings ORDER BY 1"),
-	"ok|ALTER DATABASE shop SET work_mem = '9MB';\nwarn|",
+like(
+	$paris->sql("SELECT level, command $findings ORDER BY 1"),
+	qr/\Aok\|ALTER DATABASE shop SET work_mem = '9MB';\nwarn\|SELECT [^\n]*\z/,
 	'tuning may differ, and no command undoes a REVOKE');
 
 my $other = $g->database('other', "$locale 'C'");

@@ -93,9 +93,16 @@ apart(
 	$g,
 	q{INSERT INTO customer VALUES (21, 'same')},
 	q{INSERT INTO customer VALUES (22, 'same'); INSERT INTO orders VALUES (22, 22)});
-ok($one->happens($orphaned, 'orders_customer_fkey'), 'a quarantined parent is reported');
+$one->wait_for('SELECT count(*) FROM converge.quarantined_rows', '1');
+$one->wait_for(
+	q{SELECT bool_and(coalesce(length(settled), 0) = 0)
+	FROM converge.orphan_searches s JOIN pg_constraint k ON k.oid = s.foreign_key
+	WHERE conname = 'orders_customer_fkey'}, 't');
+is($one->sql($orphaned), '', 'the orphans of a quarantined parent are not reported');
+$one->sql(q{SELECT converge.discard('customer', '{"id": 22}')});
+ok($one->happens($orphaned, 'orders_customer_fkey'), 'a discarded parent is reported');
 cmp_ok($one->sql($rows_read), '<', 10, 'check() reads no more to offer its choices');
-$one->sql('DELETE FROM customer WHERE id = 21');
+$one->sql(q{INSERT INTO customer VALUES (22, 'other')});
 ok($one->happens($orphaned, ''), 'the finding ends when the parent is back');
 
 put_off_searches();

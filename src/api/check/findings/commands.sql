@@ -44,8 +44,10 @@ SELECT CASE WHEN p.error IS NULL THEN 'ok' ELSE 'warn' END AS level,
     CASE WHEN p.seen = -2
         THEN 'Correct the problem, or drop the materialized view. Its refresh is tried again by '
             || 'itself, and replication goes on meanwhile.'
-        ELSE 'The command runs in the background, and waits for older transactions; see '
-            || 'pg_stat_activity. Later commands on the same table wait until it has finished.'
+        ELSE 'The command runs in the background, and waits for '
+            || COALESCE('process ' || (converge_internal.own_waits() ->> 'command'),
+                'older transactions; see pg_stat_activity')
+            || '. Later commands on the same table wait until it has finished.'
         END AS hint,
     NULL AS command
 FROM converge.pending_commands p JOIN converge.commands c ON c.id = p.id
@@ -85,22 +87,41 @@ FROM converge.conflict_log l JOIN pg_class c ON c.oid = l.relid
 WHERE l.conflict_type = 'inserted_twice'
 GROUP BY l.relid, l.origin;
 
+-- A node names the client at the end of its own lock waits (node/sql/wait_causes.h).  If that is a
+-- migration which waits in turn, we follow it.  A node that is behind names nobody, but its facts
+-- say who holds up its apply.
 -- code: migration_waiting
+WITH RECURSIVE known AS MATERIALIZED (SELECT * FROM converge_internal.known_waits),
+    locks AS MATERIALIZED (SELECT * FROM converge.migration_locks WHERE state = 'waiting'),
+    waits (node_name, pid, next_node, next_pid) AS (
+        SELECT l.node_name, l.pid, l.blocking_node, COALESCE(l.blocking_pid, k.cause)
+        FROM locks l LEFT JOIN known k ON k.node_name = l.blocking_node AND k.waiter = 'apply'
+        WHERE l.blocking_node IS NOT NULL
+        UNION ALL
+        SELECT k.node_name, k.waiter::int4, k.node_name, k.cause
+        FROM known k WHERE k.waiter ~ '^[0-9]+$'),
+    chains (node_name, pid, cause_node, cause, length) AS (
+        SELECT w.*, 1 FROM waits w
+        UNION ALL
+        SELECT c.node_name, c.pid, w.next_node, w.next_pid, c.length + 1
+        FROM chains c JOIN waits w ON w.node_name = c.cause_node AND w.pid = c.cause
+        WHERE c.length < 8)
 SELECT 'warn' AS level,
     coalesce('table ' || l."table"::text, 'command') AS subject,
     format('migration in process %s of node "%s" has been waiting for %s for %s s', l.pid,
-        l.node_name, concat('process ' || l.blocking_pid || ' of ', 'node "', l.blocking_node, '"'),
+        l.node_name, concat('process ' || c.cause || ' of ', 'node "', c.cause_node, '"'),
         round(extract(epoch FROM clock_timestamp() - l.since))) AS finding,
-    CASE WHEN l.blocking_pid IS NULL
-        THEN format('Run converge.check() on node "%s".', l.blocking_node)
+    CASE WHEN c.cause IS NULL
+        THEN format('Run converge.check() on node "%s", and see pg_prepared_xacts there.',
+            c.cause_node)
         ELSE format('Let that transaction finish, or call pg_terminate_backend(%s) on node "%s".',
-            l.blocking_pid, l.blocking_node) END
+            c.cause, c.cause_node) END
         || format(' To give up the migration instead, call pg_cancel_backend(%s) on node "%s".',
             l.pid, l.node_name) AS hint,
     NULL AS command
-FROM converge.migration_locks l
-WHERE l.state = 'waiting' AND l.blocking_node IS NOT NULL
-    AND l.since < clock_timestamp() - interval '5 s';
+FROM locks l, LATERAL (SELECT * FROM chains c WHERE c.node_name = l.node_name AND c.pid = l.pid
+    ORDER BY c.length DESC LIMIT 1) c
+WHERE l.blocking_node IS NOT NULL AND l.since < clock_timestamp() - interval '5 s';
 
 -- code: migration_holding
 SELECT 'warn' AS level,
@@ -112,8 +133,13 @@ SELECT 'warn' AS level,
         AS finding,
     CASE WHEN l.state = 'committed'
         THEN 'The migration has committed. The writers continue when this node has applied it.'
-        ELSE format('Let the migration finish, or call pg_terminate_backend(%s) on node "%s".',
-            coalesce(l.pid::text, 'pid'), l.node_name) END AS hint,
+            || COALESCE(' That waits for process ' || (converge_internal.own_waits() ->> 'apply')
+                || ' of this node.', '')
+        ELSE concat((SELECT format('It waits for process %s of that node. ', k.cause)
+                FROM converge_internal.known_waits k
+                WHERE k.node_name = l.node_name AND k.waiter = l.pid::text),
+            format('Let the migration finish, or call pg_terminate_backend(%s) on node "%s".',
+                coalesce(l.pid::text, 'pid'), l.node_name)) END AS hint,
     NULL AS command
 FROM converge.migration_locks l
 WHERE l.state <> 'waiting' AND l.mode <> 'ShareUpdateExclusiveLock'

@@ -26,7 +26,8 @@ SELECT 'fail' AS level,
     format('peer %s', p.name) AS subject,
     format('could not apply all changes: %s', p.last_error) AS finding,
     'Correct the problem; apply is retried automatically. '
-        || 'See also blocked_by in converge.stat_peers.' AS hint,
+        || COALESCE('It waits for process ' || converge_internal.wait_cause(p.pid) || '.',
+            'See also blocked_by in converge.stat_peers.') AS hint,
     NULL AS command
 FROM converge.stat_peers p
 WHERE p.state = 'streaming' AND p.last_error IS NOT NULL;
@@ -79,11 +80,16 @@ SELECT 'fail' AS level,
     format('entry %s of %s', s.seq, s.origin) AS subject,
     concat_ws(': ', format('could not apply transaction from peer "%s"', s.peer),
         NULLIF(concat_ws(' ', s.operation, s."table", s.key), ''), s.error) AS finding,
-    concat(CASE WHEN s.command IS NOT NULL THEN 'Use this command only as a last resort. ' END,
-        'Correct the problem (see converge.stuck_entries); apply is retried automatically.')
-            AS hint,
-    s.command || ';' AS command
-FROM converge.stuck_entries s
+    CASE WHEN c.client IS NOT NULL
+        THEN format('It waits for process %1$s. Let that transaction finish, or call '
+            || 'pg_terminate_backend(%1$s); apply is retried automatically.', c.client)
+        ELSE concat(CASE WHEN s.command IS NOT NULL
+                THEN 'Use this command only as a last resort. ' END,
+            'Correct the problem (see converge.stuck_entries); apply is retried automatically.')
+        END AS hint,
+    CASE WHEN c.client IS NULL THEN s.command || ';' END AS command
+FROM converge.stuck_entries s,
+    substring(s.command, '^SELECT pg_terminate_backend[(]([0-9]+)') c (client)
 WHERE (s.sqlstate <> '40P01' OR s.attempts > 1)
     AND s.error IS NOT NULL AND converge_internal.conflicting_command(s.error) IS NULL;
 

@@ -15,5 +15,5 @@ SELECT 'warn' AS level,
     CASE WHEN s.heir IS NULL
         THEN format('UPDATE %1$s SET %2$I = converge.take_rights(%2$I, %3$L) WHERE EXISTS '
             || '(SELECT FROM converge.rights(%2$I) r WHERE r.replica = %3$L AND r.amount > 0);',
-            s."table", s.column_name, s.replica) END AS command
+            converge_internal.qualified(s."table"), s.column_name, s.replica) END AS command
 FROM converge_internal.stranded_rights() s;

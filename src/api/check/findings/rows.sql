@@ -10,6 +10,11 @@ SELECT 'warn' AS level,
             || converge_internal.some_of(a.nodes)) AS finding,
     'This query lists the quarantined rows. Each violates a constraint, and returns to the table '
         || 'automatically once it no longer does.'
+        || COALESCE(' Until then, rows of ' || (
+            SELECT converge_internal.some_of(array_agg(DISTINCT f.conrelid::regclass::text))
+            FROM pg_constraint f
+            WHERE f.confrelid = q.relid AND f.contype = 'f' AND f.conparentid = 0)
+            || ' may lack their parent; see converge.orphans().', '')
         || CASE WHEN a.nodes IS NULL THEN '' ELSE ' The rule goes on when this node is in sync '
             || 'with those that it waits for. A repair by hand may overwrite their updates.' END
         || COALESCE(' converge.preview_unite() and preview_restore() show what a repair would '
@@ -46,8 +51,8 @@ SELECT 'warn' AS level,
     format('rows violate foreign key "%s": their parent is not in table %s',
         o.foreign_key, o.parent) AS finding,
     'This query lists the orphans, and says whether each parent row is quarantined or missing. '
-        || 'Repair a quarantined parent like any other quarantined row. A missing parent has '
-        || 'usually been deleted on one node while another node added a child row.'
+        || 'A missing parent has usually been deleted on one node while another node added a '
+        || 'child row.'
         || CASE WHEN EXISTS (SELECT FROM converge.branch_values b WHERE b.ordered_at <> 0)
             THEN ' But if an office was restored, the parent may be newer than its backup. Then '
                 || 'insert it at an office again, with its old key.' ELSE '' END

@@ -13,15 +13,23 @@ SELECT 'fail' AS level,
 FROM converge.tables t
 WHERE NOT t.capturing;
 
+-- Two nodes that pass on the same rows would write each of them twice.
 -- code: subscription_not_captured
+-- needs: converge.subscribed_tables WHERE NOT captured
 SELECT 'warn' AS level,
     COALESCE('table ' || s."table"::text, 'subscription ' || s.subscription) AS subject,
     format('rows written by subscription "%s" are not replicated', s.subscription) AS finding,
-    CASE WHEN s."table" IS NULL THEN 'Call converge.capture_subscriptions() for its tables, unless'
-        ELSE 'Skip this command if' END || ' every node has such a subscription.' AS hint,
-    'SELECT converge.capture_subscriptions('
-        || quote_literal(converge_internal.qualified(s."table")) || ');' AS command
-FROM converge.subscribed_tables s
+    CASE WHEN p.is_alone THEN 'Skip this command if'
+        ELSE 'Call converge.capture_subscriptions() for its tables on one node, unless' END
+        || ' every node has such a subscription.' AS hint,
+    CASE WHEN p.is_alone THEN format('SELECT converge.capture_subscriptions(%L);',
+        converge_internal.qualified(s."table")) END AS command
+FROM converge.subscribed_tables s,
+    LATERAL (SELECT s."table" IS NOT NULL AND NOT EXISTS (
+        SELECT FROM converge.stat_get_peers() n
+            LEFT JOIN converge_internal.current_facts f ON f.node_name = n.name
+        WHERE f.about -> 'subscribed' ? converge_internal.qualified(s."table") IS NOT FALSE
+            AND n.name NOT IN (SELECT b.node_name FROM converge.branch_values b))) p (is_alone)
 WHERE NOT s.captured;
 
 -- A table that was replicated a moment ago may not have reached the peer yet, so we allow two
@@ -121,7 +129,10 @@ SELECT 'warn' AS level,
             END,
         CASE WHEN d.kinds ~ 'owner|privileges'
             THEN 'In psql, \dt, \dp, \df+, \dn+ and \ddp show owners and privileges. Correct them '
-                || 'on the node that is wrong, with converge.replicate_ddl off.' END) AS hint,
+                || 'on the node that is wrong, with converge.replicate_ddl off.' END,
+        CASE WHEN d.kinds ~ '(^|, )privileges'
+            THEN 'converge.choices() prints the commands for a grant that one node lacks.' END)
+        AS hint,
     NULL AS command
 FROM converge_internal.current_facts f,
     converge_internal.defined_otherwise(f.about -> 'definitions') d
