@@ -36,6 +36,8 @@
 #define CVG_REMARK_CHOSEN	0x08	/* it wants the link whatever other links there are */
 #define CVG_REMARK_REFUSED	0x10	/* that node is a branch, and it refuses an entry of it */
 #define CVG_REMARK_AHEAD	0x20	/* it does not serve that branch, which is ahead */
+#define CVG_REMARK_HAS_PAST 0x40	/* that node is behind, but has again all that it had
+									 * written or acknowledged under its former replica ids */
 
 /* Bits of the status.  Nodes pass on bits that they do not know, so one can be added freely. */
 #define CVG_STATUS_KNOWN	0x01	/* always set */
@@ -49,6 +51,7 @@
 #define CVG_STATUS_STUCK	0x80	/* lately it could not apply what it got (fanout.h) */
 #define CVG_STATUS_BRANCH	0x100	/* it is a branch; whoever passes on its report adds this */
 #define CVG_STATUS_ASIDE	0x200	/* it counts for no side of a split network (quorum.h) */
+#define CVG_STATUS_BEHIND	0x400	/* it was restored or promoted, and its writers wait */
 
 /* Return the id of the remark about a node.  The buffer must have room for a replica id. */
 static inline CvgSlice

@@ -8,15 +8,23 @@
  * its writers wait (replication/session/statement.c).  The first report of each peer that has all
  * rows adds that peer's progress to a *target*, and the wait ends when this node has reached that.
  *
- * It also ends after five seconds without an answer or progress, since a node that is alone has to
- * take writes.  A long command is progress.  Other traffic is none, or one stuck entry would stop
- * the writers for good.  A restart does not end the wait.
+ * But a node that was lagging never had much of the target.  Each peer knows what the former life
+ * has written and acknowledged, sends that first, and says when we have it again.  Once all that
+ * answer have said so, the rest is ordinary lag.  We then wait only a moment longer, for what the
+ * former life may have applied after its last report.  A peer says nothing if it has no such
+ * report.  Nor can we trust it if we have reported under the former id since the loss, or cannot
+ * tell.
+ *
+ * The wait also ends after five seconds without an answer or progress, since a node that is alone
+ * has to take writes.  A long command is progress.  Other traffic is none, or one stuck entry would
+ * stop the writers for good.  A restart does not end the wait.
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
 #include "core/base/backoff.h"
+#include "core/members/gossip.h"
 #include "group/members/catch_up.h"
 #include "node/catalog/behind.h"
 #include "node/guc.h"
@@ -28,11 +36,15 @@
 
 #define PATIENCE_MS		5000
 
+/* How long we wait for the entries that the former life had applied, but not acknowledged. */
+#define UNREPORTED_MS	2000
+
 /* What the manager sees at one time. */
 typedef struct Look
 {
 	int			silent;			/* peers whose progress is not in the target yet */
 	int64		missing;		/* entries up to the target */
+	bool		lacks_past;		/* some of them may be ones that this node once had */
 	int64		applied;		/* entries of all origins */
 	int64		work;			/* changes while a receiver is busy with a large entry or a
 								 * resync */
@@ -45,6 +57,7 @@ static struct
 	TimestampTz began_at;
 	int64		advanced_at;	/* by cvg_boot_clock() */
 	Look		then;			/* at that time */
+	int64		lacked_past_at; /* when Look.lacks_past was last true, by the same clock */
 	bool		has_answered[CVG_MAX_PEERS];
 	int64		target[CVG_MAX_ORIGINS];	/* indexed like the origin slots */
 }			catching_up;
@@ -65,6 +78,18 @@ take_answer(CvgDb *db, int peer, const CvgMemberSlot *member)
 	return catching_up.has_answered[peer];
 }
 
+/* May a peer have something that we once had, and still lack?  One that is down does not count. */
+static bool
+may_have_past(const CvgPeerSlot *peer, const CvgMemberSlot *member)
+{
+	TimestampTz heard_at = Max(member != NULL ? member->received_at : 0, catching_up.began_at);
+
+	if (heard_at > catching_up.began_at &&
+		(member->remarks[CVG_ABOUT_US] & CVG_REMARK_HAS_PAST) != 0)
+		return false;
+	return peer->greeted || !cvg_has_passed(heard_at, GetCurrentTimestamp(), PATIENCE_MS);
+}
+
 /* Bring the target up to date, and see how far we are. */
 static Look
 look(CvgDb *db)
@@ -72,6 +97,7 @@ look(CvgDb *db)
 	Look		now = {0};
 
 	LWLockAcquire(&db->lock, LW_SHARED);
+	now.lacks_past = !cvg_db_past(db)->was_noticed;
 	for (int i = 0; cvg_exchange && i < cvg_db_peers(db)->n; i++)
 	{
 		const CvgPeerSlot *peer = &cvg_db_peers(db)->slots[i];
@@ -80,6 +106,7 @@ look(CvgDb *db)
 		if (!peer->in_use || peer->paused || (member != NULL && !cvg_member_counts(member)))
 			continue;
 		now.silent += !take_answer(db, i, member);
+		now.lacks_past |= may_have_past(peer, member);
 		now.work += peer->worked_at % PG_INT32_MAX + peer->bytes + peer->resync.rows_merged;
 	}
 	for (int i = 0; i < cvg_db_origins(db)->n; i++)
@@ -137,9 +164,12 @@ cvg_catch_up_tend(CvgDb *db)
 		catching_up.then = now;
 		is_overdue = false;
 	}
-	if (now.silent + now.missing > 0 && !is_overdue)
+	if (is_new || now.lacks_past)
+		catching_up.lacked_past_at = cvg_boot_clock();
+	if (now.silent + now.missing > 0 && !is_overdue &&
+		!cvg_has_passed(catching_up.lacked_past_at, cvg_boot_clock(), UNREPORTED_MS))
 		return true;
-	if (now.silent + now.missing > 0)
+	if (now.silent + now.missing > 0 && is_overdue)
 		ereport(LOG,
 				(errmsg("pg_converge: node \"%s\" takes writes before it has caught up",
 						db->node_name),

@@ -11,7 +11,9 @@
 
 #include "catalog/objectaddress.h"
 #include "common/hashfn.h"
+#include "core/members/gossip.h"
 #include "node/shmem/member_slots.h"
+#include "node/shmem/origin_slots.h"
 #include "node/shmem/slot_hints.h"
 #include "utils/fmgroids.h"
 
@@ -258,6 +260,62 @@ cvg_is_former_id(CvgDb *db, const char *replica_id)
 		found = strcmp(cvg_db_members(db)->formers[i].replica_id, replica_id) == 0;
 	LWLockRelease(&db->lock);
 	return found;
+}
+
+int64
+cvg_member_once_had(CvgDb *db, const CvgMemberSlot *member, int i)
+{
+	const CvgFormerSlot *formers = cvg_db_members(db)->formers;
+	int64		had = 0;
+
+	if ((member->status & CVG_STATUS_BEHIND) == 0)
+		return 0;
+	if (cvg_is_incarnation(cvg_slice_cstring(cvg_db_origins(db)->slots[i].replica_id),
+						   cvg_slice_cstring(member->node_name)))
+		return PG_INT64_MAX;
+	for (const CvgFormerSlot *former = formers; former < formers + CVG_MAX_FORMERS; former++)
+	{
+		if (strcmp(former->node_name, member->node_name) == 0)
+			had = Max(had, former->progress[i]);
+	}
+	return had;
+}
+
+/* Have we had a report of a member under its previous replica id? */
+static bool
+knows_previous_life(CvgDb *db, const CvgMemberSlot *member)
+{
+	const CvgFormerSlot *formers = cvg_db_members(db)->formers;
+	const CvgFormerSlot *previous = NULL;
+	bool		is_known = false;
+
+	for (const CvgFormerSlot *former = formers; former < formers + CVG_MAX_FORMERS; former++)
+	{
+		if (strcmp(former->node_name, member->node_name) == 0 &&
+			(previous == NULL || former->since > previous->since))
+			previous = former;
+	}
+
+	/* reports do not survive our restart, and progress is all zeroes without one */
+	for (int i = 0; previous != NULL && i < cvg_db_origins(db)->n; i++)
+		is_known |= previous->progress[i] > 0;
+	return is_known;
+}
+
+bool
+cvg_member_has_past(CvgDb *db, const CvgMemberSlot *member)
+{
+	bool		has = (member->status & CVG_STATUS_BEHIND) != 0 && knows_previous_life(db, member);
+
+	for (int i = 0; has && i < cvg_db_origins(db)->n; i++)
+	{
+		const CvgOriginSlot *origin = &cvg_db_origins(db)->slots[i];
+		int64		had = cvg_member_once_had(db, member, i);
+
+		has = strcmp(origin->replica_id, member->replica_id) == 0 ||
+			member->progress[i] >= (origin->id == db->origin ? had : Min(had, origin->seq));
+	}
+	return has;
 }
 
 char *

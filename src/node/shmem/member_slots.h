@@ -303,6 +303,19 @@ extern CvgObituary *cvg_obituaries_get(CvgDb *db, int *n);
 extern bool cvg_is_former_id(CvgDb *db, const char *replica_id);
 
 /*
+ * For a member that is behind, return the last seq of the origin in slot i that it had under its
+ * former replica ids, as far as it has told us; PG_INT64_MAX for one of its own origins.  Returns 0
+ * for any other member.  The caller holds CvgDb.lock.
+ */
+extern int64 cvg_member_once_had(CvgDb *db, const CvgMemberSlot *member, int i);
+
+/*
+ * Is this a member that is behind, but is known to have again all that it once had, as far as we
+ * have that?  The caller holds CvgDb.lock.
+ */
+extern bool cvg_member_has_past(CvgDb *db, const CvgMemberSlot *member);
+
+/*
  * Return the literal of a text[] with the names, or replica ids, of the other members that count.
  */
 extern char *cvg_members_literal(CvgDb *db, bool replica_ids);

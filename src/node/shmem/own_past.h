@@ -26,6 +26,8 @@ typedef struct CvgOwnPast
 	int64		confirmed_seq;	/* a peer is known to have our entries up to this seq */
 	bool		renewing;		/* the manager is switching to a new replica id */
 	volatile bool is_behind;	/* writers wait; see group/members/catch_up.c */
+	bool		was_noticed;	/* this replica id was taken since the server's start, and before
+								 * any report under the former one */
 	bool		out_of_ids;		/* no replica id is left for this node */
 } CvgOwnPast;
 

@@ -23,6 +23,7 @@
 #include "node/shmem/manager_state.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
+#include "node/shmem/own_past.h"
 #include "node/shmem/peer_slots.h"
 #include "node/shmem/refreshes.h"
 #include "node/shmem/report_requests.h"
@@ -92,6 +93,8 @@ remark_about(CvgDb *db, const CvgMemberSlot *m, int64 now)
 	if (link != NULL && m->branch != 0 &&
 		(link->verdicts & (CVG_VERDICT_AHEAD | CVG_VERDICT_DISCARDED)) != 0)
 		remark |= CVG_REMARK_AHEAD;
+	if (cvg_member_has_past(db, m))
+		remark |= CVG_REMARK_HAS_PAST;
 	return link != NULL ? remark | link->choice.remark : remark;
 }
 
@@ -137,7 +140,8 @@ cvg_remarks_own(CvgDb *db, CvgStamp generation, int64 at)
 	status |= (cvg_db_peers(db)->fanout != CVG_FANOUT_ALL ? CVG_STATUS_CHOOSES : 0) |
 		(cvg_db_peers(db)->is_stuck ? CVG_STATUS_STUCK : 0) |
 		(cvg_calls_lately(db) ? CVG_STATUS_CALLS : 0) |
-		(cvg_node_stands_aside(db) ? CVG_STATUS_ASIDE : 0);
+		(cvg_node_stands_aside(db) ? CVG_STATUS_ASIDE : 0) |
+		(cvg_db_past(db)->is_behind ? CVG_STATUS_BEHIND : 0);
 	waits = sessions_wait(db);
 	wants = cvg_db_asking(db)->loud_until > at;
 	cvg_foreach_member(m, db)

@@ -19,7 +19,8 @@
  *
  * Entries of several origins are sent in the order of their timestamps, so causes come before their
  * effects.  Sent origin by origin, an entry could depend on one that comes only with a later
- * answer.
+ * answer.  But a peer that was restored or promoted first gets what it once had, since its writers
+ * wait for that (group/members/catch_up.c).  Those entries depend on no others.
  *
  * The log may be truncated while we read.  The floor is raised before that happens, and we check
  * the floor after each scan: a scan that began above it is complete.  Asking for one of our own
@@ -81,6 +82,7 @@ typedef struct Range
 	bool		own;			/* is the origin our current replica id? */
 	int64		next;			/* seq to look from */
 	int64		until;			/* last seq that may be sent */
+	int64		urgent;			/* the seqs up to this one go before all others */
 	int64		prev;			/* the seq that was sent last, or the peer's position */
 	CvgStamp	stamp;			/* a lower bound for the timestamp of the next entry */
 } Range;
@@ -170,6 +172,7 @@ add_range(CvgAnswer *a, const CvgOriginSlot *slot, bool own, int64 position,
 		  int64 next, int64 until)
 {
 	Range	   *range = &ranges[a->nranges];
+	const CvgMemberSlot *peer = &cvg_db_members(a->db)->slots[cvg_serving.member];
 
 	Assert(LWLockHeldByMe(&a->db->lock));
 	Assert(a->nranges < CVG_MAX_ORIGINS);
@@ -177,6 +180,10 @@ add_range(CvgAnswer *a, const CvgOriginSlot *slot, bool own, int64 position,
 		return;
 	*range = (Range) {cvg_origin_index(a->db, slot), slot->id,.own = own,
 					 .next = next,.until = until,.prev = position};
+
+	/* the stripped entries of a branch may depend on their predecessors on the link */
+	if (a->branch == NULL)
+		range->urgent = Min(until, cvg_member_once_had(a->db, peer, range->index));
 	strlcpy(range->replica_id, slot->replica_id, CVG_NAME_LEN);
 	a->nranges++;
 }
@@ -227,21 +234,32 @@ find_ranges(CvgAnswer *a, int64 watermark)
 	return lsn;
 }
 
+/* Is the next entry of a range an urgent one? */
+static bool
+is_urgent(const Range *range)
+{
+	return range->next <= range->urgent;
+}
+
 /*
- * Return the range whose next entry may have the smallest timestamp, or NULL if all ranges are
- * exhausted.  Sets *limit to the timestamp after which it is another range's turn.
+ * Return the range whose next entry may have the smallest timestamp, among the urgent ones if there
+ * are any; NULL if all ranges are exhausted.  Sets *limit to the timestamp after which it is
+ * another range's turn.
  */
 static Range *
 next_range(CvgAnswer *a, CvgStamp *limit)
 {
 	Range	   *best = NULL;
+	bool		any_urgent = false;
 
 	*limit = PG_INT64_MAX;
+	for (int i = 0; i < a->nranges; i++)
+		any_urgent |= is_urgent(&ranges[i]);
 	for (int i = 0; i < a->nranges; i++)
 	{
 		Range	   *range = &ranges[i];
 
-		if (range->next > range->until)
+		if (range->next > range->until || is_urgent(range) != any_urgent)
 			continue;
 		if (best == NULL)
 			best = range;
@@ -311,9 +329,10 @@ static void
 fill_from_range(CvgAnswer *a, Range *range, CvgStamp limit, CvgBuf *out)
 {
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
+	int64		until = is_urgent(range) ? range->urgent : range->until;
 	CvgLogScan *scan = range->own ?
-		cvg_log_scan_begin_own(a->db, range->origin, range->next, range->until, snapshot) :
-		cvg_log_scan_begin(range->origin, range->next, range->until, snapshot);
+		cvg_log_scan_begin_own(a->db, range->origin, range->next, until, snapshot) :
+		cvg_log_scan_begin(range->origin, range->next, until, snapshot);
 	int64		begin = range->prev;
 	size_t		start = out->len;
 	CvgLogRow	row;
@@ -346,10 +365,10 @@ fill_from_range(CvgAnswer *a, Range *range, CvgStamp limit, CvgBuf *out)
 		out->len = start;
 		a->messages.parts.n = 0;
 		a->more = false;
-		exhausted = true;
-	}
-	if (exhausted)
 		range->next = range->until + 1;
+	}
+	else if (exhausted)
+		range->next = until + 1;
 }
 
 bool

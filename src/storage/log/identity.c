@@ -502,6 +502,7 @@ renew(CvgDb *db, CvgPast *past, const char *reason, CvgAskMembersFn ask)
 	/* a reinitialized branch has just copied its rows, and a renamed node has lost nothing */
 	cvg_db_past_unlocked(db)->is_behind = have_node && order.start.len == 0 &&
 		strcmp(l->node.node_name, cvg_node_name) == 0;
+	cvg_db_past_unlocked(db)->was_noticed = past->lost_seq == 0;
 	cvg_behind_write(cvg_db_past_unlocked(db)->is_behind);
 
 	strlcpy(next.node_name, cvg_node_name, CVG_NAME_LEN);
