@@ -162,16 +162,32 @@ verdict_is(
 	disturbed_at => 100,
 	rounds => 60);
 
-for ([ 'waits', 0, 85 ], [ '', 1, 85 ], [ 'waits', 1, 65 ])
+for (
+	[ 'waits', 'start', 85 ],
+	[ 'waits', 'switchover', 85 ],
+	[ '', 'restore', 85 ],
+	[ 'waits', 'restore', 65 ])
 {
-	my ($check, $restored, $started_at) = @$_;
-	@{ $node{n2} }{qw(restored started_at)} = ($restored, $started_at);
+	my ($check, $event, $started_at) = @$_;
+	@{ $node{n2} }{qw(restored has_lost started_at)} =
+	  ($event ne 'start', $event eq 'restore', $started_at);
 	verdict_is(
 		$check,
-		sprintf(
-			'a write waits %d s after a %s', 100 - $started_at, $restored ? 'restore' : 'start'),
+		sprintf('a write waits %d s after a %s', 100 - $started_at, $event),
 		tasks => [ write_to('item') ],
 		n2 => [ process(1, 'write', 'Extension/ConvergeAttach') ]);
+}
+
+for ([ '', 99 ], [ 'waits', 89 ])
+{
+	my ($check, $awaited) = @$_;
+	verdict_is(
+		$check,
+		sprintf('a steady client has waited for %d s during an outage', 100 - $awaited),
+		tasks => [ task('steady', 'n2', [], awaited => $awaited) ],
+		n2 => [ process(1, 'steady', 'Extension/ConvergeMigration') ],
+		disturbed_at => 100,
+		rounds => 8);
 }
 
 verdict_is(

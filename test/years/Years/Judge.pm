@@ -416,7 +416,7 @@ sub errors
 sub refusals
 {
 	my ($self) = @_;
-	return grep { !/^23505/ } $self->errors(qw(write read));
+	return grep { !/^23505/ } $self->errors(qw(write steady read));
 }
 sub waits { my ($self) = @_; return $self->{site}{waits}->findings('waits') }
 sub attempts { my ($self) = @_; return $self->{site}{waits}->findings('attempts') }

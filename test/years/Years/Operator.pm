@@ -381,7 +381,7 @@ sub do_restore
 	return 'no backup' if !-d "$node->{dir}/backup";
 	if (my $why = $self->destroy($node)) { return $why }
 	$self->{site}->run_root('cp', '-a', "$node->{dir}/backup", $node->{data});
-	$node->{restored} = 1;
+	@$node{qw(restored has_lost)} = (1, 1);
 	$self->{site}->start($node);
 	return;
 }
@@ -395,17 +395,17 @@ sub do_promote
 	$site->let_time_pass for 1, 2;
 	if (my $why = $self->destroy($node)) { return $why }
 	$site->run_root('mv', "$node->{dir}/standby", $node->{data});
-	return $self->do_failover($node);
+	return $self->do_failover($node, 1);
 }
 
 # The server's files serve as a standby that has all of its WAL, as a synchronous one does.
 sub do_failover
 {
-	my ($self, $node) = @_;
+	my ($self, $node, $has_lost) = @_;
 	my $site = $self->{site};
 	$site->stop($node, 'immediate');
 	$site->run_root('touch', "$node->{data}/standby.signal");
-	$node->{restored} = 1;
+	@$node{qw(restored has_lost)} = (1, $has_lost);
 	$site->start($node);
 	$site->sql($node, 'SELECT pg_promote()');
 	return;
@@ -902,13 +902,54 @@ sub do_grow
 	return;
 }
 
+# The lines of a node become thin, and another node runs a batch job that takes them a minute.
+sub do_lag
+{
+	my ($self, $node, $other) = @_;
+	my $site = $self->{site};
+	return 'not at work' if !at_work($node, $other);
+	$self->{troubled} = $node->{lags} = 1;
+	$site->narrow_lines($node, 100);
+	$site->sql(
+		$other, q{DO $$ BEGIN FOR i IN 1 .. 300 LOOP
+			INSERT INTO pulse SELECT gen_random_uuid(), string_agg(md5(random()::text), '')
+			FROM generate_series(1, 1200);
+			COMMIT;
+		END LOOP; END $$}, user => 'app');
+	return $site->disturb;
+}
+
+# The steady clients write to the new table as soon as their node has it.
+sub do_new_table
+{
+	my ($self, $node) = @_;
+	return 'not at work' if !can_admit($node);
+	$self->{site}
+	  ->sql($node, "CREATE TABLE pulse$self->{site}{steps} (id uuid PRIMARY KEY)", user => 'app');
+	return;
+}
+
+# The table of the steady clients becomes large, and is truncated without a delete for each row.
+sub do_truncate
+{
+	my ($self, $node) = @_;
+	my $site = $self->{site};
+	my $last = q{SELECT max(stamp) FROM converge.truncations WHERE relid = 'pulse'::regclass};
+	return 'not at work' if !can_admit($node);
+	my $before = $site->value($node, $last) // 0;
+	$site->sql($node, $_, user => 'app')
+	  for q{INSERT INTO pulse SELECT gen_random_uuid(), repeat('x', 1900)
+		FROM generate_series(1, 2400)}, 'TRUNCATE pulse';
+	return ($site->value($node, $last) // 0) > $before ? () : 'it has gone row by row';
+}
+
 # Rows come with their ids, and setval() follows.  As on one server, nobody else inserts meanwhile.
 sub do_import
 {
 	my ($self, $node) = @_;
 	my ($site, $application) = ($self->{site}, $self->{site}{application});
 	return 'not all are at work' if $self->{troubled} || !at_work($site->present);
-	local $site->{open} = 0;
+	local @$site{qw(open imports)} = (0, 1);
 	my $settled = sub {
 		my %counts = map { $site->value($_, 'SELECT count(*) FROM mark') => 1 } $site->with_tables;
 		return $site->is_idle && keys %counts == 1;

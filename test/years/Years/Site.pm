@@ -4,14 +4,14 @@
 #
 # Besides what Torture::Lab keeps, a node has:
 #	up        its server runs
-#	frozen    the processes of its server, while they are stopped by a signal
+#	frozen    the processes of its server, while they are stopped by a signal; thawed_at
 #	cut       "all" or "some" of its lines are; paused: its links are
 #	stops, started_at     how often its server has been stopped, and when it was last started
 #	gone      it has left, or is lost for good
 #	kind      full, witness, inbound or branch; the last two have an office
 #	owns      the values of a branch; full: it has yet to become one
 #	owes      the call that it has yet to finish: join or leave
-#	restored  it has been restored or promoted
+#	restored  it has been restored or promoted; has_lost: it has lost something by that
 #	drafted   a witness has joined while it was leaving, so it may be told to choose other voters
 #	member    through which it joins
 #	listed    the nodes in its converge.peers, if the group is set up by converge.auto_join
@@ -27,6 +27,7 @@ use Years::Clients;
 use Years::Jobs;
 use Years::Obstacles;
 use Years::Samples;
+use Years::Steady;
 use Years::Waits;
 
 my $CONF = <<'CONF';
@@ -81,7 +82,14 @@ sub writable
 	my ($self) = @_;
 	return grep { $_->{up} && !$_->{frozen} } $self->with_tables;
 }
-sub is_idle { my ($self) = @_; return !$self->{clients}->running && !$self->{obstacles}->count }
+
+# While the application pauses for an import, the steady clients go on.
+sub is_idle
+{
+	my ($self) = @_;
+	my @running = grep { !$self->{imports} || $_->{role} ne 'steady' } $self->{clients}->running;
+	return !@running && !$self->{obstacles}->count;
+}
 
 # An outage begins or ends, which the nodes have yet to notice.
 sub disturb { my ($self) = @_; $self->{disturbed_at} = time; return }
@@ -218,6 +226,7 @@ sub thaw
 {
 	my ($self, $node) = @_;
 	kill 'CONT', reverse @{ delete $node->{frozen} // return };
+	$node->{thawed_at} = time;
 	return $self->disturb;
 }
 
@@ -229,11 +238,21 @@ sub finish
 	return $self->SUPER::finish;
 }
 
+# Lets each line to and from a node carry so many kB a second; 0 ends that.
+sub narrow_lines
+{
+	my ($self, $node, $rate) = @_;
+	$self->control("shape $_ 0 $rate")
+	  for $self->_pairs(0, $node->{number}), $self->_pairs($node->{number}, 0);
+	return;
+}
+
 # Nobody can ever connect to an inbound node.
 sub heal_network
 {
 	my ($self) = @_;
 	$self->SUPER::heal_network;
+	$self->narrow_lines($_, 0) for grep { delete $_->{lags} } $self->nodes;
 	$self->link_quality(0, $_->{number}, loss => 1000) for grep { $_->{office} } $self->nodes;
 	return;
 }
@@ -335,10 +354,12 @@ sub await_judgment
 sub pause
 {
 	my ($self, $seconds, $busy) = @_;
-	my $writes = $self->{open} && ($busy || $self->{pauses}++ % 4 == 0);
+	my $is_due = $busy || $self->{pauses}++ % 4 == 0;
+	my $writes = $self->{open} && $is_due;
+	my @nodes = grep { !$_->{quiet} } $self->writable;
 	$self->carry_on;
-	$_->work($self, grep { !$_->{quiet} } $self->writable)
-	  for $writes ? @$self{qw(application jobs)} : ();
+	$_->work($self, @nodes) for $writes ? @$self{qw(application jobs)} : ();
+	Years::Steady::work($self, @nodes) if $writes || $self->{imports} && $is_due;
 	Years::Branch::work($self) if $writes;
 	$self->pursue($_) for grep { $_->{owes} } $self->present;
 	return $self->SUPER::pause($seconds);

@@ -14,10 +14,10 @@ package Years::Waits;
 
 use strict;
 use warnings;
-use List::Util qw(all any first);
+use List::Util qw(all any first max);
 
 our $NOTICE_SECONDS = 10;
-my $CATCH_UP_SECONDS = 30;    # to resync with one peer, and then to give up on another
+my $CATCH_UP_SECONDS = 30;    # after a loss: to resync with one peer, and to give up on another
 my %ROUNDS = (
 	release => 8, # for the end of a migration to reach a node
 				  # a write for whose table there is no migration; views are not read at one instant
@@ -196,6 +196,25 @@ sub reached
 # Each returns nothing for a wait that has an excuse.  Otherwise it returns the check, the rounds
 # that convict, whether this round counts, and what is wrong.
 
+sub is_starting
+{
+	my ($self, $node) = @_;
+	return $self->{at} <
+	  $node->{started_at} + ($node->{has_lost} ? $CATCH_UP_SECONDS : $NOTICE_SECONDS);
+}
+
+# Of the waits in docs/protocol.md, only that of a node which has lost something can last long for a
+# client of Steady.pm.  An outage is no excuse.
+sub suspect_steady
+{
+	my ($self, $task) = @_;
+	my $node = $task->{node};
+	return if $node->{owes} eq 'leave';
+	my $is_long = $self->{at} > max($task->{awaited}, $node->{thawed_at} // 0) + $NOTICE_SECONDS;
+	return 'waits', $ROUNDS{write}, $is_long && !$self->is_starting($node),
+	  "for more than $NOTICE_SECONDS seconds";
+}
+
 sub suspect_write
 {
 	my ($self, $task, $process) = @_;
@@ -227,9 +246,7 @@ sub suspect_write
 
 	# PostgreSQL 15 and 16 have one name for all waits of extensions, also for that of a node that
 	# has just started, or that catches up after a restore
-	my $starts = $process->{wait} =~ /^(Extension|ConvergeAttach)$/
-	  && $self->{at} <
-	  $node->{started_at} + ($node->{restored} ? $CATCH_UP_SECONDS : $NOTICE_SECONDS);
+	my $starts = $process->{wait} =~ /^(Extension|ConvergeAttach)$/ && $self->is_starting($node);
 	return 'waits', $ROUNDS{write}, !$starts && ($asleep || shares($task, $process->{wants} // ())),
 	  'although no migration has locked its table';
 }
@@ -288,8 +305,8 @@ sub examine
 	  first { $_->{client} eq $task->{client} && is_waiting($_) } $self->processes($task->{node});
 	return $suspect if !$process;
 	my ($check, $rounds, $counts, $what) =
-		$task->{role} eq 'write'
-	  ? $self->suspect_write($task, $process)
+		$task->{role} eq 'write' ? $self->suspect_write($task, $process)
+	  : $task->{role} eq 'steady' ? $self->suspect_steady($task)
 	  : $self->suspect_command($task)
 	  or return;
 	$suspect //= { since => $self->{at} };
