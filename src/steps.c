@@ -236,6 +236,7 @@ static const CvgUtilityStep utility_steps[] = {
 	cvg_stop_workers_utility,				/* stops workers for DROP DATABASE and the like */
 	cvg_router_utility,					/* checks COPY, LOCK and TRUNCATE of routers */
 	cvg_statement_utility,				/* waits for the read consistency level */
+	cvg_lasting_snapshots_utility,		/* records a snapshot that a TRUNCATE has to mind */
 	cvg_dump_utility,					/* handles our security labels in dumps */
 	cvg_ids_copy_utility,				/* keeps ids that COPY generates in our offset */
 	cvg_load_utility,					/* runs COPY FROM with our own code */
@@ -317,6 +318,8 @@ static const CvgExecutorStep executor_start[] = {
 	{cvg_stamp_executor_start, CVG_ON_WRITE},
 	/* waits for the read consistency level, and for a restored node to catch up */
 	{cvg_levels_executor_start, CVG_ON_LEVELS | CVG_ON_WRITE},
+	/* records a snapshot that a TRUNCATE has to mind */
+	{cvg_lasting_snapshots_executor_start, CVG_ALWAYS},
 	/* keeps bookkeeping out of the audit log */
 	{cvg_own_statements_executor_start, CVG_ON_OWN_SQL | CVG_ON_NO_TABLE},
 	{NULL}
@@ -409,6 +412,7 @@ static const CvgShmemStep shmem_request[] = {
 	cvg_saved_stamps_request,
 	cvg_restores_request,
 	cvg_waiters_request,
+	cvg_late_snapshots_request,
 	cvg_auto_join_request,
 	NULL
 };
@@ -420,6 +424,7 @@ static const CvgShmemStep shmem_startup[] = {
 	cvg_saved_stamps_startup,
 	cvg_restores_startup,
 	cvg_waiters_startup,
+	cvg_late_snapshots_startup,
 	cvg_auto_join_startup,
 	NULL
 };

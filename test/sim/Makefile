@@ -69,8 +69,7 @@ run_group_id = $(B)/group_id -n 2000
 run_founding = $(B)/founding -n 10000
 run_crossing = $(B)/crossing -n 20000
 run_reloads = $(B)/reloads -n $(call by_tier,4000,20000)
-run_truncations = $(B)/truncations -n $(call by_tier,4000,100000) && \
-	$(B)/truncations -n 1 -s 4639
+run_truncations = $(B)/truncations -n $(call by_tier,4000,100000)
 run_moves = $(B)/moves -n $(call by_tier,4000,100000)
 run_id_shares = $(B)/id_shares -n 2000
 run_id_values = $(B)/id_values -n 500

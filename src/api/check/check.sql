@@ -48,6 +48,20 @@ CREATE FUNCTION converge_internal.qualified(relation regclass) RETURNS text
 COMMENT ON FUNCTION converge_internal.qualified(regclass) IS
     'internal: the name of a relation with its schema, for commands that run under any search_path';
 
+CREATE FUNCTION converge_internal.backlog_obstacle() RETURNS text
+    LANGUAGE sql VOLATILE PARALLEL UNSAFE SET search_path TO pg_catalog, pg_temp
+    AS $$
+    SELECT coalesce((SELECT CASE WHEN s.sqlstate = '55P03' AND s.command IS NOT NULL
+            THEN format('The changes from peer "%s" wait for a lock of a client. Wait for its '
+                'transaction, or end it with: %s;', s.peer, s.command)
+            ELSE format('A change from peer "%s" cannot be applied; see converge.stuck_entries.',
+                s.peer) END
+        FROM converge.stuck_entries s ORDER BY s.since LIMIT 1),
+        'The changes are on their way; converge.stat_peers shows how many are left.')
+    $$;
+COMMENT ON FUNCTION converge_internal.backlog_obstacle() IS
+    'internal: a hint that says what holds up the changes for which writers wait';
+
 CREATE VIEW converge_internal.peer_to_compare AS
     SELECT s.name FROM converge.stat_get_peers() s
     WHERE s.name NOT IN (SELECT n.node_name FROM converge.roster n WHERE n.witness)

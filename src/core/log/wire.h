@@ -290,6 +290,7 @@ extern CvgStatus cvg_fetch_answer_decode(CvgSlice bytes, CvgFetchAnswer *ans, Cv
 #define CVG_ASK_ROWS_NOW	5	/* as the first, but with a stamp first: later writes there get
 								 * later ones */
 #define CVG_ASK_RUNS		6	/* which migrations are in it?  See schema/send/ask_peers.c */
+#define CVG_ASK_BARRIERS	7	/* which have had key barriers?  See schema/notes/backlog_holds.c */
 
 /* Answers to CVG_ASK_LIFE: a stamp, or one of these. */
 #define CVG_LIFE_UNKNOWN	INT64CONST(0)

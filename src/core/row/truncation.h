@@ -7,10 +7,16 @@
  * writes that its issuer had.  That clock is the tombstone of all rows at once.  A row whose writes
  * it covers is removed, and is skipped whenever it arrives again, as from a node that was restored.
  *
- * All nodes hold the table meanwhile, so there is usually no other row.  But a hold can lapse, and
+ * If all nodes hold the table meanwhile, there is usually no other row.  But a hold can lapse, and
  * a restored node has none.  A row with such a *late* write stays.  The nodes that were held empty
- * the table unread, so those that were not log their late rows again.  They do that for late
- * tombstones too, whose states may have taken in writes that the others have dropped.
+ * the table unread, unless they have applied a late write.  The others log their late rows again.
+ * They do that for late tombstones too, whose states may have taken in writes that the others have
+ * dropped.
+ *
+ * Without holds, an open transaction of another node may have an older write than those that the
+ * issuer has of that node.  So the clock reaches only up to the horizons, and the issuer deletes
+ * the rows that it does not cover as usual.  All nodes must have run the table's previous
+ * truncation then, and the issuer must have what they have logged again for it.
  * test/sim/truncations.c is the model.
  *
  *-------------------------------------------------------------------------

@@ -17,3 +17,6 @@
  *		Release 2.1.0
  * ----------------------------------------------------------------
  */
+
+/* converge.holds() answers CVG_ASK_BARRIERS */
+CVG_CAPABILITY(CVG_CAP_ASK_BARRIERS, 2, 1)

@@ -80,7 +80,7 @@ backlog_is_over(CvgDb *db, const char *replica_id, int64 end)
 		is_member |= cvg_member_is_current(m) && strcmp(m->replica_id, replica_id) == 0;
 	LWLockRelease(&db->lock);
 	return cvg_origin_get_by_name(db, cvg_slice_cstring(replica_id)).seq >= end ||
-		(!is_member && cvg_backlog_end(db, replica_id) == 0);
+		(!is_member && cvg_backlog_end(db, replica_id, NULL) == 0);
 }
 
 /*
@@ -118,13 +118,19 @@ cvg_key_hold_add(Oid rootid, const char *node, CvgStamp stamp)
 		cvg_db_turn_unlocked(db)->no_key_holds = false;
 }
 
-void
-cvg_backlog_hold_add(Oid rootid, const char *replica_id)
+const char *
+cvg_backlog_hold_find(Oid rootid, CvgStamp *stamp)
 {
-	int64		end = cvg_backlog_end(cvg_db_find(MyDatabaseId), replica_id);
+	const char *creator = NULL;
 
-	if (end > 0)
-		cvg_key_hold_add(rootid, replica_id, -end);
+	cvg_foreach_row(rows, CVG_T_KEY_HOLDS, rootid, AccessShareLock)
+	{
+		if (DatumGetInt64(cvg_rows_get(&rows, HOLD_STAMP)) >= 0)
+			continue;
+		*stamp = DatumGetInt64(cvg_rows_get(&rows, HOLD_STAMP));
+		creator = cvg_slice_string(cvg_rows_get_text(&rows, HOLD_NODE));
+	}
+	return creator;
 }
 
 void
@@ -195,7 +201,7 @@ cvg_key_holder(Oid rootid, bool *any)
 			continue;
 		*any = true;
 		if (since < 0 &&
-			(cvg_is_worker() || cvg_backlog_end(cvg_db_find(MyDatabaseId), holder) == 0))
+			(cvg_is_worker() || cvg_backlog_end(cvg_db_find(MyDatabaseId), holder, NULL) == 0))
 			continue;
 
 		/* any hold stops us, unless our own completed barrier is earlier and so goes first */

@@ -12,11 +12,11 @@
  * other node's writes up to the barrier's timestamp, or once that node is no longer a member.
  * core/schema/key_barrier.h has the protocol.
  *
- * A node that was absent when a table was created is left out of its barriers.  So it stores a
- * "backlog hold" by itself as it creates the table, which is over once it has applied all that the
- * creator is then known to have written.  Such a hold stops writers only while a link delivers
- * these entries.  Its row has the creator's replica id, and the last entry's seq as a negative
- * timestamp.
+ * A node that was absent when a table was created may have been left out of its barriers.  Then it
+ * stores a "backlog hold" by itself as it creates the table (schema/notes/backlog_holds.c).  That
+ * is over at the latest once it has applied all that the creator is then known to have written, and
+ * stops writers only while a link delivers these entries.  Its row has the creator's replica id,
+ * and the last entry's seq as a negative timestamp.
  *
  * All functions need a transaction, and allocate in the current memory context.  "rootid" is the
  * OID of a replicated table, not of a partition.
@@ -43,8 +43,8 @@
  */
 extern void cvg_key_hold_add(Oid rootid, const char *node, CvgStamp stamp);
 
-/* Store a backlog hold on a new table, if a link is about to deliver entries of its creator. */
-extern void cvg_backlog_hold_add(Oid rootid, const char *replica_id);
+/* Return the replica id of a table's backlog hold, and set *stamp; NULL if it has none. */
+extern const char *cvg_backlog_hold_find(Oid rootid, CvgStamp *stamp);
 
 /*
  * Remove the backlog holds that are over.  If all stored holds are, set a flag in shared memory

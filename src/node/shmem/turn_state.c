@@ -253,7 +253,7 @@ cvg_entries_can_come(CvgDb *db, const CvgNodeTurn *member)
 }
 
 int64
-cvg_backlog_end(CvgDb *db, const char *replica_id)
+cvg_backlog_end(CvgDb *db, const char *replica_id, char *peer)
 {
 	int64		end = 0;
 
@@ -279,8 +279,12 @@ cvg_backlog_end(CvgDb *db, const char *replica_id)
 												   0,
 								  strcmp(link.replica_id, replica_id) == 0 ? link.head_seq : 0);
 
-			if (origin == NULL || has > origin->seq)
-				end = Max(end, has);
+			if (has > Max(end, origin != NULL ? origin->seq : 0))
+			{
+				end = has;
+				if (peer != NULL)
+					strlcpy(peer, link.name, CVG_NAME_LEN);
+			}
 		}
 		LWLockRelease(&db->lock);
 	}
@@ -431,17 +435,63 @@ cvg_held_children(void)
 	return relids;
 }
 
+void
+cvg_holds_note_entry(Oid rootid, const CvgEntryHeader *entry)
+{
+	CvgDb	   *db = db_with_holds();
+	CvgTurnState *state;
+
+	if (likely(db == NULL))
+		return;
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	state = cvg_db_turn(db);
+	for (CvgHold *hold = state->holds; hold < state->holds + state->nholds; hold++)
+	{
+		if ((hold->rootid == rootid || !OidIsValid(hold->relid)) && hold->member != CVG_THIS_NODE &&
+			!cvg_slice_eq(cvg_slice_cstring(cvg_db_members(db)->slots[hold->member].replica_id),
+						  entry->origin))
+			hold->applied_until = Max(hold->applied_until, entry->stamp);
+	}
+	LWLockRelease(&db->lock);
+}
+
+/* Do what cvg_was_held_at() does, and set *hold if the result is true. */
+static bool
+find_hold_since(Oid rootid, CvgStamp stamp, CvgHold *hold)
+{
+	CvgMemberSlot member;
+
+	if (cvg_hold_on(rootid, true, RowExclusiveLock, 0, hold) != CVG_HOLD_QUIET ||
+		hold->member == CVG_THIS_NODE)
+		return false;
+	cvg_member_get_at(cvg_db_find(MyDatabaseId), hold->member, &member);
+
+	/* convert the start of the hold to the member's clock */
+	return hold->since + member.clock_ahead - member.clock_error < stamp;
+}
+
 bool
 cvg_was_held_at(Oid rootid, CvgStamp stamp)
 {
+	return find_hold_since(rootid, stamp, &(CvgHold) {});
+}
+
+bool
+cvg_was_held_for(Oid rootid, const CvgTruncation *truncation)
+{
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
 	CvgHold		hold;
-	CvgMemberSlot member;
+	bool		was_held = true;
 
-	if (cvg_hold_on(rootid, true, RowExclusiveLock, 0, &hold) != CVG_HOLD_QUIET ||
-		hold.member == CVG_THIS_NODE)
+	if (!find_hold_since(rootid, truncation->at, &hold))
 		return false;
-	cvg_member_get_at(cvg_db_find(MyDatabaseId), hold.member, &member);
-
-	/* convert the start of the hold to the member's clock */
-	return hold.since + member.clock_ahead - member.clock_error < stamp;
+	LWLockAcquire(&db->lock, LW_SHARED);
+	cvg_foreach_member(m, db)
+	{
+		if (cvg_member_has_data(m) && cvg_member_index(db, m) != hold.member)
+			was_held &= hold.applied_until <=
+				cvg_vclock_get(truncation->had, cvg_slice_cstring(m->replica_id));
+	}
+	LWLockRelease(&db->lock);
+	return was_held;
 }

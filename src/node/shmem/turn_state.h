@@ -14,6 +14,8 @@
 
 #include "node/compat.h"
 
+#include "core/log/entry.h"
+#include "core/row/truncation.h"
 #include "core/schema/turns.h"
 #include "node/shmem/member_slots.h"
 #include "storage/lockdefs.h"
@@ -78,6 +80,7 @@ typedef struct CvgHold
 	TimestampTz since;			/* when the hold began */
 	int64		needed;			/* the entry that must be applied first; see cvg_hold_is_over() */
 	TimestampTz committed_at;	/* when we learned that the migration has ended; 0 until then */
+	CvgStamp	applied_until;	/* see cvg_holds_note_entry() */
 } CvgHold;
 
 /* What a migrator of this node has given up waiting for from one member. */
@@ -116,7 +119,7 @@ typedef struct CvgTurnState
 	CvgTurn		own;			/* this node's turn */
 	CvgPassedOver passed_over[CVG_MAX_MEMBERS]; /* by member slot */
 
-	/* the first nholds are in use; only the manager changes them */
+	/* the first nholds are in use; only the manager changes them, but for applied_until */
 	CvgHold		holds[CVG_MAX_HOLDS];
 
 	/* tables that migrations have locked before their first command; see statement_claims.c */
@@ -215,9 +218,10 @@ extern bool cvg_entries_can_come(CvgDb *db, const CvgNodeTurn *member);
 
 /*
  * Return the last entry of an origin that a working link is about to deliver, or 0 if none is.  A
- * link whose receiver only waits for locks counts as working.  Takes CvgDb.lock.
+ * link whose receiver only waits for locks counts as working.  Unless "peer" is NULL, the name of
+ * that link's peer is copied there.  Takes CvgDb.lock.
  */
-extern int64 cvg_backlog_end(CvgDb *db, const char *replica_id);
+extern int64 cvg_backlog_end(CvgDb *db, const char *replica_id, char *peer);
 
 /*
  * Return since when a lock on this node has kept a member's entries from being applied, or 0 if no
@@ -258,5 +262,17 @@ extern List *cvg_held_children(void);
  * is a timestamp by the clock of the node that has asked for the hold.
  */
 extern bool cvg_was_held_at(Oid rootid, CvgStamp stamp);
+
+/*
+ * Record in the holds on a table and its partitions that an entry for it is being applied, unless
+ * the entry is of the node that has asked for the hold.
+ */
+extern void cvg_holds_note_entry(Oid rootid, const CvgEntryHeader *entry);
+
+/*
+ * Has a table no row that another node's truncation does not cover?  That is known if its writers
+ * have been stopped since before the truncation, and no third node's later entry has changed it.
+ */
+extern bool cvg_was_held_for(Oid rootid, const CvgTruncation *truncation);
 
 #endif							/* CVG_SHMEM_TURN_STATE_H */

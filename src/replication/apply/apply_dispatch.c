@@ -13,6 +13,7 @@
 
 #include "node/catalog/descriptors.h"
 #include "node/guc.h"
+#include "node/shmem/turn_state.h"
 #include "replication/apply/apply_int.h"
 #include "replication/apply/attached_tables.h"
 #include "replication/apply/late_keys.h"
@@ -137,6 +138,8 @@ cvg_apply_decoded(CvgApply *ap, CvgSlice bytes)
 									   (*map)->translation != NULL ||
 									   cvg_quarantine_any((*map)->store)),
 						 "a table has changed, or has quarantined rows");
+		if (!OidIsValid((*map)->gone))
+			cvg_holds_note_entry((*map)->store->relid, &ap->header);
 	}
 	ap->at_change = singly;
 	ap->taker = InvalidOid;		/* a change that was quarantined may have left it set */

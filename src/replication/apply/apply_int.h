@@ -85,6 +85,7 @@ typedef struct CvgApply
 	bool		incomplete;		/* parts of the current entry are still to come */
 	bool		committing;		/* all entries are complete */
 	CvgStamp	entry_stamp;	/* of the latest entry; 0 for rows that are copied */
+	CvgStamp	first_stamp;	/* of the earliest one; likewise */
 	const char *command_error;	/* of the latest command that has failed, or NULL */
 	bool		alone;			/* a command was run: no further entries */
 	bool		joining;		/* we apply the rows of a peer's snapshot, not entries */

@@ -33,6 +33,7 @@
 #include "node/catalog/node.h"
 #include "node/catalog/origins.h"
 #include "node/guc.h"
+#include "node/shmem/late_snapshots.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
@@ -70,6 +71,9 @@ publish_commit(CvgApply *ap)
 	uint64		moved = 0;
 	uint64		wanted = 0;		/* by peers that are served here */
 
+	/* before a TRUNCATE that depends on these entries can be admitted */
+	if (ap->norigins > 0)
+		cvg_lag_ended(db, ap->first_stamp);
 	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 	for (int i = 0; i < ap->norigins; i++)
 	{
@@ -307,6 +311,8 @@ cvg_progress_enter(CvgApply *ap)
 	CvgApplyOrigin *origin = find_origin(ap, ap->header.origin);
 
 	ap->origin = origin != NULL ? origin : &ap->origins[ap->norigins++];
+	if (ap->first_stamp == 0 || ap->header.stamp < ap->first_stamp)
+		ap->first_stamp = ap->header.stamp;
 	cvg_progress_mark(ap, ap->origin->replica_id);
 }
 

@@ -29,8 +29,15 @@
 /* And of the one that fires for TRUNCATE. */
 #define CVG_TRIGGER_TRUNCATE	"~~converge_truncate"
 
-/* The tables (OIDs) whose rows the running TRUNCATE does not capture, since it is sent whole. */
-extern List *cvg_truncated_as_whole;
+/* A TRUNCATE that is sent as a whole (core/row/truncation.h). */
+typedef struct CvgWholeTruncate
+{
+	List	   *leaves;			/* OIDs of its tables, whose truncations are stored already */
+	bool		covers_all;		/* else the rows that those do not cover are captured as deletes */
+} CvgWholeTruncate;
+
+/* The running statement, if it is such a TRUNCATE; otherwise all zeroes. */
+extern CvgWholeTruncate cvg_whole_truncate;
 
 /* NULL if there is no trigger of that name. */
 static inline Trigger *

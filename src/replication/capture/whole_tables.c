@@ -38,7 +38,7 @@
 #include "storage/tombstone/tombstone.h"
 #include "utils/rel.h"
 
-List	   *cvg_truncated_as_whole = NIL;
+CvgWholeTruncate cvg_whole_truncate = {};
 
 /* The argument of capture_existing_row(). */
 typedef struct TableScanState
@@ -335,6 +335,14 @@ capture_truncated(CvgRel *rel, TupleTableSlot *slot, void *arg)
 	return true;
 }
 
+/* Likewise, but only if the table's truncation does not stand for the row's delete. */
+static bool
+capture_uncovered(CvgRel *rel, TupleTableSlot *slot, void *arg)
+{
+	return cvg_is_truncated(cvg_rel_truncation(rel), cvg_rel_state(rel, slot)) ||
+		capture_truncated(rel, slot, arg);
+}
+
 /*
  * BEFORE TRUNCATE trigger function: log a delete for each row of the table.
  *
@@ -363,8 +371,10 @@ CVG_FUNCTION(capture_truncate)
 	else if (relation->rd_rel->relkind == RELKIND_RELATION &&
 			 (rows == NULL || cvg_trigger_fires(rows)))
 	{
-		if (!list_member_oid(cvg_truncated_as_whole, rel->relid))
-			(void) cvg_rel_each_row(rel, relation, capture_truncated,
+		bool		is_whole = list_member_oid(cvg_whole_truncate.leaves, rel->relid);
+
+		if (!is_whole || !cvg_whole_truncate.covers_all)
+			(void) cvg_rel_each_row(rel, relation, is_whole ? capture_uncovered : capture_truncated,
 									&(CvgWriter) {cvg_db(), relation, rel,.is_wholesale = true});
 		if (rel->state_attnum == 0)
 			cvg_states_clear(rel->relid);

@@ -118,6 +118,9 @@ extern void cvg_token_use(void);
 /* Return the clock of the token's entries that ran DDL and that some node may lack. */
 extern CvgSlice cvg_session_ddl(void);
 
+/* Does a plan call a function that is neither built in nor ours? */
+extern bool cvg_calls_users_function(CvgDb *db, const PlannedStmt *stmt);
+
 /* Does a query write or lock rows, while a restored or promoted node is catching up? */
 extern bool cvg_query_awaits_catch_up(const Query *query);
 

@@ -190,9 +190,8 @@ reads_table(const PlannedStmt *stmt)
 	return false;
 }
 
-/* Does a plan call a function that is neither built in nor ours? */
-static bool
-calls_users_function(CvgDb *db, const PlannedStmt *stmt)
+bool
+cvg_calls_users_function(CvgDb *db, const PlannedStmt *stmt)
 {
 	foreach_node(PlanInvalItem, item, stmt->invalItems)
 	{
@@ -421,7 +420,7 @@ before_statement(QueryDesc *query)
 	if ((!tables && stmt->invalItems == NIL) || has_waited(query->snapshot) ||
 		(db = node_to_wait_on(tables)) == NULL)
 		return;
-	functions = calls_users_function(db, stmt);
+	functions = cvg_calls_users_function(db, stmt);
 	if (!functions && !tables)
 		return;
 

@@ -31,6 +31,7 @@
 #include "node/catalog/terms.h"
 #include "node/catalog/versions.h"
 #include "node/shmem/member_slots.h"
+#include "schema/notes/backlog_holds.h"
 #include "schema/notes/key_handlers.h"
 #include "schema/notes/key_notes.h"
 #include "schema/notes/notes.h"
@@ -42,14 +43,6 @@
 #include "storage/log/attach.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/builtins.h"
-
-/* Return the replicated table that a note names, even if it was renamed since; or InvalidOid. */
-static Oid
-table_of(const CvgNote *note)
-{
-	return cvg_history_oid(cvg_slice_cstring(note->schema),
-						   cvg_numbered_name(cvg_slice_cstring(note->table), (int) note->number));
-}
 
 /*
  * Does a note apply to our table relid, which may be InvalidOid?  It does if a replicated command
@@ -137,7 +130,7 @@ const char *
 cvg_key_request_arrived(const CvgNote *request)
 {
 	CvgNote		note = {CVG_NOTE_KEY_ANSWER,.schema = request->schema,.table = request->table};
-	Oid			relid = table_of(request);
+	Oid			relid = cvg_key_note_table(request);
 	char	   *keys = "";
 
 	Assert(request->kind == CVG_NOTE_KEY_REQUEST);
@@ -163,7 +156,7 @@ cvg_key_request_arrived(const CvgNote *request)
 const char *
 cvg_key_release_arrived(const CvgNote *note)
 {
-	Oid			relid = table_of(note);
+	Oid			relid = cvg_key_note_table(note);
 
 	Assert(note->kind == CVG_NOTE_KEY_RELEASE);
 
@@ -181,6 +174,7 @@ cvg_key_release_arrived(const CvgNote *note)
 						get_rel_name(relid)),
 				 errhint("Correct the errors in converge.quarantined_changes.")));
 	cvg_key_hold_remove(relid, cvg_command_author(note->id), note->key_release.barrier);
+	cvg_backlog_hold_pass(relid, note->key_release.barrier);
 
 	/* "complete": all members had stopped writing, so this transaction may change the key */
 	if (note->key_release.complete)
@@ -224,7 +218,7 @@ change_key(const CvgNote *note, Oid relid)
 const char *
 cvg_key_change_arrived(const CvgNote *note)
 {
-	Oid			relid = table_of(note);
+	Oid			relid = cvg_key_note_table(note);
 
 	Assert(note->kind == CVG_NOTE_KEY_CHANGE);
 

@@ -40,6 +40,13 @@ numbered_note(CvgNoteKind kind, Oid relid)
 	return note;
 }
 
+Oid
+cvg_key_note_table(const CvgNote *note)
+{
+	return cvg_history_oid(cvg_slice_cstring(note->schema),
+						   cvg_numbered_name(cvg_slice_cstring(note->table), (int) note->number));
+}
+
 void
 cvg_key_note_request(Oid relid, CvgStamp stamp, bool if_ready)
 {

@@ -25,6 +25,9 @@ typedef struct CvgKeyReply
 	const char *keys;			/* the keys that its table could take, each between two newlines */
 } CvgKeyReply;
 
+/* Return the replicated table that a note names, even if it was renamed since; or InvalidOid. */
+extern Oid	cvg_key_note_table(const CvgNote *note);
+
 /*
  * Ask all members to stop writing to a table.  With if_ready, ask only the members that have an
  * index which could be its key.

@@ -42,6 +42,7 @@
 #include "node/shmem/member_slots.h"
 #include "node/shmem/stamps.h"
 #include "node/sql/sql.h"
+#include "schema/notes/backlog_holds.h"
 #include "schema/replicate/replicate.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
@@ -179,7 +180,7 @@ CVG_FUNCTION(holds)
 	cvg_check_peer("holds");
 	reader = cvg_reader(PG_GETARG_CVG_SLICE(0));
 	format = cvg_get_u8(&reader);
-	if (format < CVG_ASK_ROWS || format > CVG_ASK_RUNS)
+	if (format < CVG_ASK_ROWS || format > CVG_ASK_BARRIERS)
 		cvg_reader_fail(&reader, CVG_E_MALFORMED);
 	if (format == CVG_ASK_ROWS_NOW)
 		stamp = (CvgStamp) cvg_get_varint_max(&reader, PG_INT64_MAX);
@@ -187,6 +188,11 @@ CVG_FUNCTION(holds)
 	cvg_put_u8(&out, format);
 	if (format == CVG_ASK_RUNS)
 		cvg_put_runs_answer(&reader, &out);
+	if (format == CVG_ASK_BARRIERS)
+	{
+		cvg_reader_fail_if(&reader, !cvg_reader_at_end(&reader), CVG_E_MALFORMED);
+		cvg_put_barriers_answer(&out);
+	}
 	while (cvg_reader_ok(&reader) && !cvg_reader_at_end(&reader))
 	{
 		CvgSlice	schema = cvg_get_slice(&reader, NAMEDATALEN - 1);

@@ -45,6 +45,7 @@
 #include "schema/run/dropped_values.h"
 #include "schema/run/rulings.h"
 #include "schema/run/run_command.h"
+#include "schema/run/truncated_tables.h"
 #include "schema/turns/stale_reads.h"
 #include "storage/log/changelog.h"
 #include "storage/table/relcache.h"
@@ -288,6 +289,10 @@ cvg_apply_stored(const char *id)
 	handle_command_or_note(ap, id);
 	CommandCounterIncrement();
 	UpdateActiveSnapshotCommandId();
+
+	/* a resync merges its rows next; an entry may have more notes of the same TRUNCATE */
+	if (ap->joining)
+		cvg_run_truncations(ap);
 	MemoryContextSwitchTo(old);
 	ap->alone = true;
 }
@@ -304,6 +309,7 @@ cvg_apply_finish_commands(CvgApply *ap)
 	if (!ap->alone)
 		return;
 	close_tables(ap);
+	cvg_run_truncations(ap);
 	tables = cvg_command_run_deferred();
 	CommandCounterIncrement();
 	UpdateActiveSnapshotCommandId();

@@ -30,7 +30,6 @@
 #include "node/backend/scope.h"
 #include "node/backend/transaction_list.h"
 #include "node/backend/worker_xact.h"
-#include "node/catalog/key_holds.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
@@ -43,6 +42,7 @@
 #include "parser/parse_type.h"
 #include "replication/apply/apply_int.h"
 #include "schema/history/sent_defaults.h"
+#include "schema/notes/backlog_holds.h"
 #include "schema/notes/object_names.h"
 #include "schema/notes/record.h"
 #include "schema/run/chosen_names.h"
@@ -532,10 +532,8 @@ cvg_command_run_recorded(const CvgCommand *row, const CvgRecord *record, int acc
 		cvg_trigger_roles_restore(triggers);
 		cvg_validations_resume(suspended);
 		if (table != NULL && OidIsValid(relid = RangeVarGetRelid(table, NoLock, true)))
-		{
-			cvg_backlog_hold_add(relid, cvg_slice_string(record->migration.origin));
-			cvg_invalidate_tree(relid);
-		}
+			cvg_backlog_hold_begin(relid, cvg_slice_string(record->migration.origin),
+								   cvg_command_stamp(command->id));
 	}
 	cvg_as_owner_end(&outer);
 	AtEOXact_GUC(false, nest);

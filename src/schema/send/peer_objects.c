@@ -15,7 +15,8 @@
  * the id of the latest replicated command that may have granted the privilege.  A peer that has yet
  * to run that command answers STATUS_UNKNOWN.  With SERVER_NEED, the name is something that the
  * command needs of PostgreSQL (older_servers.c).  With TRUNCATION, it is a list of tables, and
- * their layout and the issuer's progress follow (schema/notes/truncations.h).
+ * their layout and the issuer's progress follow; the answer then ends with details
+ * (schema/notes/truncations.c).
  *
  * The answers are only advice.  A peer that is down or slow gives none, and DDL must not depend on
  * its being up.  A peer that is known to be unreachable is not asked at all.  For a short time, a
@@ -166,9 +167,12 @@ find_ability(CvgAbility ability, Oid role, const char *name, const char *granted
 	return can[0] == 't' ? STATUS_FOUND : STATUS_MISSING;
 }
 
-/* Read one object or ability from a request, and return the answer to it.  Keeps no lock. */
+/*
+ * Read one object or ability from a request, and return the answer to it.  What is to follow all
+ * answers is appended to "details".  Keeps no lock.
+ */
 static ObjectStatus
-find_object(CvgReader *request, Oid role)
+find_object(CvgReader *request, Oid role, CvgBuf *details)
 {
 	char	   *name[3];
 	CvgSlice	progress = {};
@@ -183,7 +187,7 @@ find_object(CvgReader *request, Oid role)
 	if (strcmp(name[0], SERVER_NEED) == 0)
 		return cvg_server_meets(name[1]) ? STATUS_FOUND : STATUS_MISSING;
 	if (strcmp(name[0], TRUNCATION) == 0)
-		return cvg_truncation_is_welcome(name[1], name[2], progress) ?
+		return cvg_put_truncation_answer(name[1], name[2], progress, details) ?
 			STATUS_FOUND : STATUS_MISSING;
 	for (int i = CVG_CAN_FIND + 1; i < lengthof(abilities); i++)
 	{
@@ -229,6 +233,7 @@ CVG_FUNCTION(has_objects)
 {
 	CvgReader	request = cvg_reader(PG_GETARG_CVG_SLICE(0));
 	CvgBuf		out;
+	CvgBuf		details = cvg_new_buf();
 	Oid			role;
 	int			nest;
 
@@ -242,7 +247,8 @@ CVG_FUNCTION(has_objects)
 	cvg_put_u8(&out, cvg_accept_ddl);
 	cvg_put_u8(&out, role_status(role));
 	while (cvg_reader_has_more(&request))
-		cvg_put_u8(&out, find_object(&request, role));
+		cvg_put_u8(&out, find_object(&request, role, &details));
+	cvg_put_bytes(&out, details.data, details.len);
 	cvg_check_request(cvg_reader_finish(&request, NULL), "list of objects");
 	AtEOXact_GUC(true, nest);
 	PG_RETURN_DATUM(cvg_varlena_finish(&out));
@@ -595,43 +601,50 @@ cvg_peers_too_old(const char *command)
 	return NULL;
 }
 
-bool
-cvg_peers_welcome_truncation(List *leaves, const char *layout, int timeout_ms)
+CvgTruncationAnswers
+cvg_peers_on_truncation(List *leaves, CvgSlice progress, int timeout_ms)
 {
+	CvgTruncationAnswers all = {};
+	const char *indirect = find_indirect_member();
 	CvgSlice	head = make_request(NIL);
 	CvgBuf		request = cvg_new_buf();
 	List	   *names = NIL;
 	Datum		array;
 
-	if (find_indirect_member() != NULL)
-		return false;
+	if (indirect != NULL)
+		return (CvgTruncationAnswers) {psprintf("Node \"%s\" is not a direct peer.", indirect)};
 	foreach_oid(leaf, leaves)
 		names = lappend(names, cvg_qualified_name(leaf));
 	array = PointerGetDatum(strlist_to_textarray(names));
 	cvg_put_bytes(&request, head.data, head.len);
 	cvg_put_slice(&request, cvg_slice_cstring(TRUNCATION));
 	cvg_put_slice(&request, cvg_slice_cstring(OidOutputFunctionCall(F_ARRAY_OUT, array)));
-	cvg_put_slice(&request, cvg_slice_cstring(layout));
-	cvg_put_clock(&request, cvg_progress_clock(cvg_db()));
+	cvg_put_slice(&request, cvg_slice_cstring(cvg_truncation_layout(leaves)));
+	cvg_put_clock(&request, progress);
 	foreach_ptr(CvgPeerSpec, peer, cvg_peers_with_branches())
 	{
 		ErrorData  *error = NULL;
-		CvgReader	answer;
+		CvgReader	answer = cvg_reader(cvg_slice(NULL, 0));
+		bool		is_welcome;
 
-		if (cvg_peer_is_silent(cvg_db(), peer->name))
-			return false;
-		answer = cvg_reader(cvg_ask_peer_within(peer->name, peer->conninfo, "pg_converge DDL",
-												"converge.has_objects", cvg_buf_slice(&request),
-												timeout_ms, timeout_ms, &error));
+		if (!cvg_peer_is_silent(cvg_db(), peer->name))
+			answer = cvg_reader(cvg_ask_peer_within(peer->name, peer->conninfo, "pg_converge DDL",
+													"converge.has_objects", cvg_buf_slice(&request),
+													timeout_ms, timeout_ms, &error));
 		cvg_rethrow_if_canceled(error);
 
 		/* its converge.accept_ddl counts in the answer, and the role does not matter */
 		(void) cvg_get_u8(&answer);
 		(void) cvg_get_u8(&answer);
-		if (cvg_get_u8(&answer) != STATUS_FOUND || !cvg_reader_ok(&answer))
-			return false;
+		is_welcome = cvg_get_u8(&answer) == STATUS_FOUND;
+		if (cvg_reader_ok(&answer))
+			cvg_get_truncation_answer(&answer, peer->name, is_welcome, leaves, &all);
+		else
+			all.objection = psprintf("Node \"%s\" does not answer.", peer->name);
+		if (all.objection != NULL)
+			break;
 	}
-	return true;
+	return all;
 }
 
 bool

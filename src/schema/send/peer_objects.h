@@ -11,6 +11,7 @@
 #include "node/compat.h"
 
 #include "catalog/objectaddress.h"
+#include "schema/notes/truncations.h"
 
 /* What we ask a peer about an object: whether it exists, or whether the current role may use it. */
 typedef enum CvgAbility
@@ -59,10 +60,12 @@ extern bool cvg_peers_accept_all(void);
 extern char *cvg_peers_too_old(const char *command);
 
 /*
- * Have all other members said, each within timeout_ms, that they can do without the deletes of
- * these tables (OIDs), which have this cvg_truncation_layout() here?
+ * Ask all members whether they can do without the deletes of a TRUNCATE of these plain tables and
+ * leaf partitions (OIDs).  One that lacks a part of "progress" waits briefly, and says if it still
+ * does.  Connecting and answering may each take timeout_ms.
  */
-extern bool cvg_peers_welcome_truncation(List *leaves, const char *layout, int timeout_ms);
+extern CvgTruncationAnswers cvg_peers_on_truncation(List *leaves, CvgSlice progress,
+													int timeout_ms);
 
 /* Does this node share its data with any other, whether it connects to that node or not? */
 extern bool cvg_has_other_nodes(void);

@@ -29,8 +29,9 @@
 /* How often we report while a migrator or a hold depends on our being heard. */
 #define REPORT_MS		500
 
-/* A brief hold ends after so long, unless its migration has committed by then. */
+/* A brief hold ends after so long; or after the second time, if its migration has committed. */
 #define BRIEF_MS		2000
+#define COMMITTED_MS	5000
 
 /* How soon we look again: while a session is about to go on, and during a long wait. */
 #define SOON_MS			10
@@ -70,7 +71,9 @@ check_hold_is_over(const CvgHoldScene *scene, CvgHold *hold)
 		{
 			if (hold->committed_at == 0)
 				hold->committed_at = GetCurrentTimestamp();
-			return migration_is_blocked(scene->db, node, hold);
+			return migration_is_blocked(scene->db, node, hold) ||
+				(hold->claim.is_brief &&
+				 cvg_has_passed(hold->since, GetCurrentTimestamp(), COMMITTED_MS));
 		}
 		return hold->claim.is_brief && cvg_claim_is_granted(&node->turn, &hold->claim) &&
 			cvg_has_passed(hold->since, GetCurrentTimestamp(), BRIEF_MS);

@@ -5,11 +5,15 @@
  *
  * A TRUNCATE that is a transaction by itself cannot be the start of a reload, so nothing needs the
  * rows that it removes.  If they are many, we ask the peers whether they can do without the
- * deletes, hold the tables on all nodes as a migration would (turn.h), and send notes
+ * deletes, claim the tables as a migration would (turn.h), and send notes
  * (schema/notes/truncations.c).  The statement then runs here without capturing its rows.
  *
- * Deleting row by row is always right.  So whatever is in doubt, or takes more than a second, leads
- * back to that, and never to an error.
+ * It is cheapest if all nodes hold the tables meanwhile, since then nobody has to read them.  The
+ * holds are brief, so our commit may hang without stopping the writers of other nodes.  If a node
+ * is behind, or its users do not make way within a second, we do without holds.
+ *
+ * Deleting row by row is always right.  So whatever is in doubt leads back to that, with a NOTICE,
+ * and never to an error.
  *
  *-------------------------------------------------------------------------
  */
@@ -28,12 +32,15 @@
 #include "catalog/pg_trigger.h"
 #include "commands/trigger.h"
 #include "libpq/libpq.h"
+#include "node/backend/worker_xact.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/terms.h"
+#include "node/shmem/node_clocks.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "replication/capture/capture.h"
+#include "replication/session/read_wait.h"
 #include "schema/notes/truncations.h"
 #include "schema/send/peer_objects.h"
 #include "schema/send/send_call.h"
@@ -42,6 +49,7 @@
 #include "storage/bufmgr.h"
 #include "storage/lmgr.h"
 #include "storage/log/attach.h"
+#include "storage/log/identity.h"
 #include "storage/proc.h"
 #include "storage/table/user_tables.h"
 #include "tcop/pquery.h"
@@ -62,29 +70,39 @@ typedef struct Truncate
 	const TruncateStmt *stmt;
 	List	   *tables;			/* all that it empties, partitioned ones before their parts */
 	List	   *leaves;			/* those of them that have rows */
-	const char *objection;		/* why it goes row by row; NULL if it does not */
+	CvgSlice	progress;		/* a peer that lacks some of this is behind */
+	CvgTruncationAnswers answers;
+	CvgSlice	clock;			/* these two are from cvg_truncation_clock() */
+	bool		covers_all;
 } Truncate;
 
-/* Return the tables that a statement empties now, or NIL if it will fail.  Takes no locks. */
+/*
+ * Return the tables that a statement empties now; NIL if it will fail, or names no replicated
+ * table.  Takes no locks.
+ */
 static List *
 tables_of(const TruncateStmt *stmt)
 {
 	List	   *tables = NIL;
 	List	   *referring;
+	bool		any_replicated = false;
 
 	foreach_node(RangeVar, name, stmt->relations)
 	{
 		Oid			relid = RangeVarGetRelid(name, NoLock, true);
 
 		/* whoever may not truncate a table must not stop its users on all nodes */
-		if (!OidIsValid(relid) || !OidIsValid(cvg_registered_root(relid)) ||
+		if (!OidIsValid(relid) ||
 			pg_class_aclcheck(relid, GetUserId(), ACL_TRUNCATE) != ACLCHECK_OK ||
 			(!name->inh && get_rel_relkind(relid) != RELKIND_RELATION))
 			return NIL;
+		any_replicated |= OidIsValid(cvg_registered_root(relid));
 		tables = list_concat_unique_oid(tables, name->inh ?
 										find_all_inheritors(relid, NoLock, NULL) :
 										list_make1_oid(relid));
 	}
+	if (!any_replicated)
+		return NIL;
 	while ((referring = heap_truncate_find_FKs(tables)) != NIL)
 	{
 		foreach_oid(relid, referring)
@@ -98,7 +116,7 @@ tables_of(const TruncateStmt *stmt)
 	return tables;
 }
 
-/* Are these tables large together?  Waits for no lock, and keeps none. */
+/* Are the replicated ones of these tables large together?  Waits for no lock, and keeps none. */
 static bool
 are_large(List *tables)
 {
@@ -109,6 +127,7 @@ are_large(List *tables)
 		Relation	rel;
 
 		if (bytes >= LARGE_BYTES || get_rel_relkind(relid) != RELKIND_RELATION ||
+			!OidIsValid(cvg_registered_root(relid)) ||
 			!ConditionalLockRelationOid(relid, AccessShareLock))
 			continue;
 		if ((rel = try_table_open(relid, NoLock)) != NULL)
@@ -155,25 +174,30 @@ own_objection(Truncate *t, LOCKMODE mode)
 	foreach_oid(relid, t->tables)
 	{
 		Relation	rel = try_relation_open(relid, mode);
-		bool		is_plain;
+		bool		is_leaf = get_rel_relkind(relid) != RELKIND_PARTITIONED_TABLE;
+		const char *why;
 
 		if (rel == NULL)
-			return "a table is gone";
-		is_plain = OidIsValid(cvg_registered_root(relid)) && has_plain_triggers(rel);
+			return "A table was dropped meanwhile.";
+		why = !OidIsValid(cvg_registered_root(relid)) ? "is not replicated" :
+			!has_plain_triggers(rel) ? "has a TRUNCATE trigger, or disabled triggers" :
+			is_leaf ? cvg_truncation_obstacle(relid) : NULL;
 		relation_close(rel, NoLock);
-		if (!is_plain)
-			return "a table is local, or has other triggers";
-		if (get_rel_relkind(relid) == RELKIND_PARTITIONED_TABLE)
-			continue;
-		if (!cvg_truncation_suits(relid))
-			return "a table needs its tombstones";
-		t->leaves = lappend_oid(t->leaves, relid);
+
+		/* a peer that is behind may have yet to get such a trigger */
+		if (why == NULL && is_leaf && t->answers.is_behind)
+			why = cvg_truncation_listener(relid, false);
+		if (why != NULL)
+			return psprintf("Table %s %s.", cvg_qualified_name(relid), why);
+		if (is_leaf)
+			t->leaves = lappend_oid(t->leaves, relid);
 	}
 	if (!equal(t->tables, tables_of(t->stmt)))
-		return "the tables have changed";
-	if (cvg_branches() != NIL ||
-		cvg_trusted_sql("SELECT FROM converge_internal.roster_now WHERE state = 'joining'", "") > 0)
-		return "there is a branch, or a node is joining";
+		return "The tables have changed meanwhile.";
+	if (cvg_branches() != NIL)
+		return "The group has a branch.";
+	if (cvg_trusted_sql("SELECT FROM converge_internal.roster_now WHERE state = 'joining'", "") > 0)
+		return "A node is joining.";
 	return NULL;
 }
 
@@ -189,49 +213,100 @@ limit_patience(void)
 	return nest;
 }
 
-/* Ask this node and the peers, and set t->objection.  A CvgAttemptFn, to be rolled back. */
+/* Ask this node and the peers, and set t->answers.  A CvgAttemptFn, to be rolled back. */
 static void
 ask_nodes(void *arg)
 {
 	Truncate   *t = arg;
 
 	(void) limit_patience();
-	t->objection = own_objection(t, AccessShareLock);
-	if (t->objection == NULL &&
-		!cvg_peers_welcome_truncation(t->leaves, cvg_truncation_layout(t->leaves), PATIENCE_MS))
-		t->objection = "a node is away, or needs the deletes";
+	t->answers.objection = own_objection(t, AccessShareLock);
+	if (t->answers.objection == NULL)
+		t->answers = cvg_peers_on_truncation(t->leaves, t->progress, PATIENCE_MS);
 }
 
-/*
- * Hold the tables on all nodes, and lock them here.  A CvgAttemptFn, whose ERROR gives both up
- * again.
- */
+/* Give up the claims and locks of an attempt. */
+static void
+give_up_if(const char *objection)
+{
+	if (objection != NULL)
+		ereport(ERROR, (errcode(ERRCODE_LOCK_NOT_AVAILABLE), errmsg_internal("%s", objection)));
+}
+
+/* Hold the tables on all nodes, and lock them here; or give up.  A CvgAttemptFn. */
 static void
 hold_tables(void *arg)
 {
 	Truncate   *t = arg;
 	int			nest = limit_patience();
-	const char *objection = cvg_turn_hold_tables(t->tables) ?
-		own_objection(t, AccessExclusiveLock) : "a node is not held";
 
-	if (objection != NULL)
-		ereport(ERROR, (errcode(ERRCODE_LOCK_NOT_AVAILABLE), errmsg_internal("%s", objection)));
+	give_up_if(cvg_turn_claim_tables(t->tables, true) ? NULL : "A node is not held.");
+
+	/* at once, since a hold may end while we wait for a lock */
+	t->clock = cvg_truncation_clock(true, &t->covers_all);
+	give_up_if(own_objection(t, AccessExclusiveLock));
 	AtEOXact_GUC(true, nest);
 }
 
+/* Claim the tables, which are locked here, without holds; or give up.  A CvgAttemptFn. */
+static void
+claim_tables(void *arg)
+{
+	Truncate   *t = arg;
+	int			nest = limit_patience();
+
+	give_up_if(cvg_turn_claim_tables(t->tables, false) ? NULL : "A node does not take part.");
+	t->clock = cvg_truncation_clock(false, &t->covers_all);
+	AtEOXact_GUC(true, nest);
+}
+
+/* Ask all nodes, and return their objection, or NULL. */
+static const char *
+ask(Truncate *t, CvgSlice progress)
+{
+	ErrorData  *error;
+
+	t->progress = progress;
+	error = cvg_attempt_undone(ask_nodes, t);
+	cvg_rethrow_if_canceled(error);
+	return error == NULL ? t->answers.objection :
+		psprintf("The nodes could not be asked: %s.", error->message);
+}
+
 /*
- * Ask all nodes, and have them hold the tables.  Returns NULL if that has worked, or else why the
+ * Ask all nodes, and claim and lock the tables.  Returns NULL if that has worked, or else why the
  * rows have to be deleted one by one.
  */
 static const char *
 prepare(Truncate *t)
 {
-	ErrorData  *error = cvg_attempt_undone(ask_nodes, t);
+	const char *objection;
+	ErrorData  *error = NULL;
 
-	if (error == NULL && t->objection == NULL)
-		error = cvg_attempt(hold_tables, t);
+	(void) cvg_await_catch_up(cvg_db());
+	objection = ask(t, cvg_progress_clock(cvg_db()));
+	if (objection != NULL ||
+		(!t->answers.is_behind && (error = cvg_attempt(hold_tables, t)) == NULL))
+		return objection;
 	cvg_rethrow_if_canceled(error);
-	return error != NULL ? error->message : t->objection;
+	if (t->answers.needs_holds != NULL)
+		return psprintf("The tables are in use, or a node is behind. %s", t->answers.needs_holds);
+
+	/* only a write that crosses this statement may be late, and survive it */
+	foreach_ptr(CvgSlice, progress, t->answers.clocks)
+	{
+		if (!cvg_token_await(cvg_db(), *progress, PATIENCE_MS))
+			return "This node is behind.";
+	}
+
+	/* this takes as long as on one server, so the answers may be outdated afterwards */
+	if ((objection = own_objection(t, AccessExclusiveLock)) != NULL ||
+		(objection = ask(t, cvg_make_clock(NULL, 0))) != NULL ||
+		(objection = t->answers.needs_holds) != NULL)
+		return objection;
+	error = cvg_attempt(claim_tables, t);
+	cvg_rethrow_if_canceled(error);
+	return error == NULL ? NULL : "Another node is migrating a table, or does not answer.";
 }
 
 /*
@@ -254,22 +329,28 @@ is_committed_next(void)
 	return type == SYNC_MESSAGE;
 }
 
-/* Is this statement a TRUNCATE that begins and ends a transaction which may send commands? */
-static bool
-stands_alone(const CvgUtility *u)
+/* Return why a user's TRUNCATE cannot be sent as a whole whatever its tables are, or NULL. */
+static const char *
+general_objection(const CvgUtility *u)
 {
-	return IsA(u->statement->utilityStmt, TruncateStmt) &&
-		u->context == PROCESS_UTILITY_TOPLEVEL && !IsTransactionBlock() && is_committed_next() &&
-		!TransactionIdIsValid(GetTopTransactionIdIfAny()) && !cvg_has_turn() &&
-		SessionReplicationRole == SESSION_REPLICATION_ROLE_ORIGIN && cvg_sends_commands();
+	if (u->context != PROCESS_UTILITY_TOPLEVEL || IsTransactionBlock() || !is_committed_next() ||
+		TransactionIdIsValid(GetTopTransactionIdIfAny()) || cvg_has_turn())
+		return "The statement is not a transaction by itself.";
+	if (SessionReplicationRole != SESSION_REPLICATION_ROLE_ORIGIN)
+		return "The session has set session_replication_role.";
+	if (!cvg_sends_commands())
+		return "The session does not replicate DDL.";
+	if (cvg_own_state() != CVG_NODE_ACTIVE || cvg_own_branch() != NULL)
+		return "This node is a branch, or no active member of a group.";
+	return NULL;
 }
 
-/* Is this a member that may write, of a group whose nodes all know the note? */
+/* Is this a user's TRUNCATE, on a node that may write? */
 static bool
-group_can_truncate(void)
+is_users_truncate(const CvgUtility *u)
 {
-	return cvg_own_state() == CVG_NODE_ACTIVE && cvg_own_branch() == NULL &&
-		cvg_takes_writes(cvg_db());
+	return IsA(u->statement->utilityStmt, TruncateStmt) && !cvg_is_worker() && !XactReadOnly &&
+		cvg_has_own_name() && cvg_extension_exists();
 }
 
 /* Utility hook step: send a large TRUNCATE as a whole, if all nodes can take it like that. */
@@ -279,29 +360,33 @@ cvg_large_truncate_utility(CvgUtility *u)
 	Truncate	t = {(const TruncateStmt *) u->statement->utilityStmt};
 	const char *objection;
 
-	if (likely(!stands_alone(u)) || !are_large(t.tables = tables_of(t.stmt)) ||
-		!group_can_truncate())
+	if (likely(!is_users_truncate(u)) || !are_large(t.tables = tables_of(t.stmt)) ||
+		!cvg_takes_writes(cvg_db()))
 	{
 		cvg_utility_go_on(u);
 		return;
 	}
-	if ((objection = prepare(&t)) != NULL)
+	if ((objection = general_objection(u)) != NULL || (objection = prepare(&t)) != NULL)
 	{
-		ereport(DEBUG1, (errmsg_internal("truncating row by row: %s", objection)));
+		ereport(NOTICE,
+				(errmsg("TRUNCATE is replicated row by row"),
+				 errdetail_internal("%s", objection),
+				 errhint("That takes as long as a DELETE, and other nodes free the space only at "
+						 "their next VACUUM.")));
 		cvg_utility_go_on(u);
 		return;
 	}
 	PushActiveSnapshot(GetTransactionSnapshot());
-	cvg_note_truncations(t.leaves);
+	cvg_note_truncations(t.leaves, t.clock);
 	PopActiveSnapshot();
-	cvg_truncated_as_whole = t.leaves;
+	cvg_whole_truncate = (CvgWholeTruncate) {t.leaves, t.covers_all};
 	PG_TRY();
 	{
 		cvg_utility_go_on(u);
 	}
 	PG_FINALLY();
 	{
-		cvg_truncated_as_whole = NIL;
+		cvg_whole_truncate = (CvgWholeTruncate) {};
 	}
 	PG_END_TRY();
 }

@@ -555,17 +555,24 @@ cvg_turn_hold_for_barrier(Oid relid)
 }
 
 bool
-cvg_turn_hold_tables(List *relids)
+cvg_turn_claim_tables(List *relids, bool with_holds)
 {
 	if (!ensure_migrator())
 		return false;
 	foreach_oid(relid, relids)
 	{
-		(void) cvg_turn_claim_lock(relid, AccessExclusiveLock, false);
+		if (!with_holds)
+		{
+			/* each claim on a partition comes with one on its root */
+			(void) cvg_turn_claim(cvg_claim_name_of_relation(cvg_partition_root(relid)),
+								  CVG_CLAIM_EXCLUSIVE);
+			continue;
+		}
+		(void) cvg_turn_claim_lock(relid, AccessExclusiveLock, true);
 		if (!cvg_turn_holds(relid))
 			return false;
 	}
-	return cvg_turn_await(CVG_AWAIT_QUIETLY) && mine.absent == NIL;
+	return mine.nobjects < MAX_OBJECTS && cvg_turn_await(CVG_AWAIT_QUIETLY) && mine.absent == NIL;
 }
 
 void

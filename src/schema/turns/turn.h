@@ -71,10 +71,11 @@ extern void cvg_turn_presume(void);
 extern int	cvg_turn_hold_for_barrier(Oid relid);
 
 /*
- * Hold these tables (OIDs) on all nodes, though this transaction is no migration.  Returns false if
- * a member was passed over.  ERROR as for cvg_turn_await().
+ * Claim these tables (OIDs), though this transaction is no migration; with_holds, also hold them
+ * briefly on all nodes.  Returns false if a member was passed over, or there is no room for the
+ * claims.  ERROR as for cvg_turn_await().
  */
-extern bool cvg_turn_hold_tables(List *relids);
+extern bool cvg_turn_claim_tables(List *relids, bool with_holds);
 
 /* Withdraw the claims that were made after the first nkept, by cvg_turn_hold_for_barrier(). */
 extern void cvg_turn_take_back(int nkept);

@@ -241,21 +241,23 @@ cvg_row_state_by_name(Oid relid, const char *name)
 	return row.state;
 }
 
-/* Lock the row of a key and call fn, if the row is in this leaf.  Returns false if it is not. */
+/*
+ * Lock a row of this leaf and call fn.  The row is that of a key, or if that is NULL, the one with
+ * a version at "tid".  Returns false if there is none.
+ */
 static bool
-lock_in_leaf(Oid relid, const CvgKey *key, CvgLockedRowFn fn, void *arg)
+lock_in_leaf(Oid relid, const CvgKey *key, ItemPointerData tid, CvgLockedRowFn fn, void *arg)
 {
 	Relation	rel = table_open(relid, RowExclusiveLock);
 	CvgRel	   *info = cvg_rel(rel);
 	TupleTableSlot *slot = table_slot_create(rel, NULL);
 	Snapshot	snapshot = RegisterSnapshot(GetLatestSnapshot());
 	TM_FailureData failure;
-	bool		locked = info != NULL && read_row(rel, info, key, snapshot, slot);
+	bool		locked = info != NULL && (key == NULL || read_row(rel, info, key, snapshot, slot));
 
 	if (locked)
 	{
-		ItemPointerData tid = slot->tts_tid;
-
+		tid = key != NULL ? slot->tts_tid : tid;
 		locked = table_tuple_lock(rel, &tid, snapshot, slot, GetCurrentCommandId(false),
 								  LockTupleNoKeyExclusive, LockWaitBlock,
 								  TUPLE_LOCK_FLAG_FIND_LAST_VERSION, &failure) == TM_Ok;
@@ -268,6 +270,12 @@ lock_in_leaf(Oid relid, const CvgKey *key, CvgLockedRowFn fn, void *arg)
 	return locked;
 }
 
+void
+cvg_row_lock_version(Oid leaf, ItemPointerData tid, CvgLockedRowFn fn, void *arg)
+{
+	(void) lock_in_leaf(leaf, NULL, tid, fn, arg);
+}
+
 bool
 cvg_row_lock(CvgRel *root, CvgSlice bytes, CvgLockedRowFn fn, void *arg)
 {
@@ -278,7 +286,8 @@ cvg_row_lock(CvgRel *root, CvgSlice bytes, CvgLockedRowFn fn, void *arg)
 		return false;
 	foreach_oid(relid, cvg_table_tree(root->relid, AccessShareLock))
 	{
-		if (get_rel_relkind(relid) == RELKIND_RELATION && lock_in_leaf(relid, &key, fn, arg))
+		if (get_rel_relkind(relid) == RELKIND_RELATION &&
+			lock_in_leaf(relid, &key, (ItemPointerData) {}, fn, arg))
 			return true;
 	}
 	return false;

@@ -57,6 +57,12 @@ typedef void (*CvgLockedRowFn) (Relation leaf, CvgRel *info, TupleTableSlot *slo
 extern bool cvg_row_lock(CvgRel *root, CvgSlice key, CvgLockedRowFn fn, void *arg);
 
 /*
+ * Likewise for the row of a plain table or leaf partition that has or had a version at this place,
+ * which a registered snapshot sees.
+ */
+extern void cvg_row_lock_version(Oid leaf, ItemPointerData tid, CvgLockedRowFn fn, void *arg);
+
+/*
  * Return a copy of the last version of a key's row that this transaction has written in or after
  * "command", even if that version is deleted by now.  Returns NULL if there is none.
  */

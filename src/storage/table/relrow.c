@@ -11,6 +11,7 @@
 
 #include "node/backend/varlena.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/truncations.h"
 #include "node/sql/own_statements.h"
 #include "node/sql/sql.h"
 #include "storage/table/invalid_value.h"
@@ -71,6 +72,24 @@ CvgSlice
 cvg_rel_state(CvgRel *rel, TupleTableSlot *slot)
 {
 	return cvg_rel_state_as_of(rel, slot, NULL);
+}
+
+const CvgTruncation *
+cvg_rel_truncation(CvgRel *leaf)
+{
+	/* the next truncation invalidates the cache entry */
+	if (unlikely(leaf->truncation == NULL))
+	{
+		List	   *rows = cvg_truncation_rows(leaf->relid);
+		MemoryContext old = MemoryContextSwitchTo(leaf->mcxt);
+		CvgTruncation *truncation = palloc0_object(CvgTruncation);
+
+		if (rows != NIL)
+			*truncation = cvg_truncation_of_row(linitial(rows));
+		leaf->truncation = truncation;
+		MemoryContextSwitchTo(old);
+	}
+	return leaf->truncation;
 }
 
 void

@@ -20,6 +20,7 @@
 
 struct CvgInvalid;
 struct CvgPastColumn;
+#include "core/row/truncation.h"
 #include "storage/state/states.h"
 
 /*
@@ -48,6 +49,9 @@ extern CvgSlice cvg_rel_move_units(const CvgRel *rel, CvgSlice state, const CvgU
  * slot's values.
  */
 extern void cvg_rel_set_state(const CvgRel *rel, TupleTableSlot *slot, Datum state);
+
+/* Return the latest TRUNCATE of a plain table or leaf partition that has left no tombstones. */
+extern const CvgTruncation *cvg_rel_truncation(CvgRel *leaf);
 
 /* ---- rows that are written anew ---- */
 

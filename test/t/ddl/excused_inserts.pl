@@ -55,8 +55,12 @@ $two->server->stop;
 $one->wait_for('SELECT last_error IS NOT NULL FROM converge.stat_peers', 't');
 run_step($one->as_owner, 0);
 $one->as_owner->sql('CREATE TABLE part PARTITION OF parted DEFAULT');
+$one->as_owner->sql('CREATE TABLE early (id int NOT NULL); CREATE TABLE draft (id int NOT NULL)');
+$one->as_owner->sql('ALTER TABLE early ADD PRIMARY KEY (id)');
 $one->as_owner->sql('CREATE TABLE last (id int PRIMARY KEY); INSERT INTO gate VALUES (1)');
 run_step($one->as_owner, 1);
+$one->as_owner->sql('ALTER TABLE draft RENAME TO renamed');
+$one->as_owner->sql('ALTER TABLE renamed ADD PRIMARY KEY (id)');
 $one->sql("INSERT INTO $_ SELECT generate_series(11, 13)") for @roomy;
 my $numbers = 'SELECT id, nr FROM inserted WHERE id NOT BETWEEN 7 AND 9 ORDER BY id';
 my $before = $one->sql($numbers);
@@ -71,7 +75,23 @@ $two->fails_ok(
 	'55P03',
 	qr/lock timeout/,
 	'writers wait while the backlog is coming');
-is($two->sql('SELECT count(*) FROM inserted'), '3', 'readers do not');
+$two->fails_ok(
+	q{SET lock_timeout = '200ms'; INSERT INTO draft VALUES (1)},
+	'55P03',
+	qr/lock timeout/,
+	'also if the table gets its key under another name');
+my $blocker = $gate->query_safe('SELECT pg_backend_pid()');
+ok( $two->happens(
+		q{SELECT substring(d::text FROM 'SELECT .*;') FROM converge.diagnostics d
+		WHERE code = 'key_awaited' AND subject ~ 'inserted'},
+		"SELECT pg_terminate_backend($blocker);"),
+	'check() names what holds them up');
+is($two->sql('SELECT count(*) FROM inserted'), '3', 'readers do not wait');
+$two->runs_ok(
+	q{SET lock_timeout = '200ms'; INSERT INTO last VALUES (1)},
+	'nor do the writers of a new table that keeps its key');
+$two->runs_ok(q{SET lock_timeout = '200ms'; INSERT INTO early VALUES (1)},
+	'or whose new key has arrived');
 $two->runs_ok('INSERT INTO older VALUES (1)', 'nor do the writers of an older table');
 $two->runs_ok('INSERT INTO parted VALUES (1)', 'or of its new partition');
 $two->sql(q{SELECT converge.peer_pause('a')});

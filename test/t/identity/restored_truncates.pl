@@ -32,7 +32,7 @@ sub rows_ok
 	$g->sync for 1 .. 2;
 	$g->converged_ok($what, @tables);
 	is( $_->sql(
-			join ' UNION ALL ',
+			'SET max_parallel_workers_per_gather = 0;' . join ' UNION ALL ',
 			map { "SELECT string_agg(id || left(v, 4), ' ' ORDER BY id) FROM $_" } @tables),
 		"1new\n$late\n1new",
 		"$what, only later writes are on " . $_->name) for $g->nodes;

@@ -46,7 +46,7 @@ sub stopped_truncate
 # These rows are older than the group.
 $a->sql("SET ROLE shop; CREATE TABLE $_ (id int PRIMARY KEY, v text) WITH (fillfactor = 10);"
 	  . fill($_))
-  for qw(lapsed canceled dumped);
+  for qw(lapsed canceled dumped hung);
 $g->create('a', 'ddl => true');
 $g->join($_, 'a', 'ddl => true') for qw(b c);
 sync();
@@ -66,7 +66,7 @@ $b->sql(
 	INSERT INTO lapsed VALUES (0, 'late')});
 $c->resume('b');
 
-# the third node is still held when it gets those writes, and so drops them
+# the third node may still be held when it gets those writes
 my $has = $b->sql('SELECT progress FROM converge.node_info()');
 $c->wait_for("SELECT converge.vclock_le('$has', progress) FROM converge.node_info()");
 is($go_on->(), '', 'a TRUNCATE commits after a hold has lapsed');
@@ -75,6 +75,12 @@ $a->resume('b');
 $b->resume(qw(a c));
 all_ok("$rows lapsed", '0late 1late 2new 3new', 'late writes stay');
 $g->converged_ok('after a lapsed hold', 'lapsed');
+
+$go_on = stopped_truncate('hung');
+$b->sql(q{SET statement_timeout = '60s'; INSERT INTO hung VALUES (0, 'late')});
+is($go_on->(), '', 'a TRUNCATE that hangs does not stop the writers of other nodes');
+all_ok("$rows hung", '0late', 'their write stays');
+all_ok(q{SELECT pg_relation_size('hung') < 100000}, 't', 'and the disk is freed');
 
 my $dump = PostgreSQL::Test::Utils::tempdir() . '/rows.sql';
 system_or_bail(qw(pg_dump -t dumped -f), $dump, $a->connstr);
@@ -104,8 +110,10 @@ for my $table (qw(dumped keyless))
 my $d = $g->database('d', 'OWNER shop');
 $g->join('d', 'a', 'ddl => true');
 all_ok("$rows lapsed", '0late 1late 2new 3new', 'a node joins');
-all_ok('SELECT relname FROM converge.truncations JOIN pg_class ON oid = relid ORDER BY 1',
-	"dumped\nkeyless\nlapsed", 'it knows of each TRUNCATE');
+all_ok(
+	'SELECT relname FROM converge.truncations JOIN pg_class ON oid = relid ORDER BY 1',
+	"dumped\nhung\nkeyless\nlapsed",
+	'it knows of each TRUNCATE');
 $d->sql('TRUNCATE canceled');
 all_ok(q{SELECT pg_relation_size('canceled')}, 0, 'and issues one');
 

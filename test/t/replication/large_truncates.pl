@@ -1,5 +1,6 @@
 # A large TRUNCATE that is a transaction by itself frees the disk on all nodes, and leaves no
-# tombstones.  Where a node needs the deletes or is not held, it goes row by row.
+# tombstones.  A peer whose sessions need the rows removes them one by one.  Where a node needs the
+# deletes, it goes row by row, and says why.
 use strict;
 use warnings;
 use Converge;
@@ -54,6 +55,27 @@ sub by_rows_ok
 	my $count = on_all("SELECT count(*) FROM $table");
 	return is("$count " . $c->tombstones($table), join(' ', ($left // 0) x 3, 600),
 		"row by row: $what");
+}
+
+# Truncates a table on a, and checks the reason that is given for going row by row.
+sub says_why_ok
+{
+	my ($what, $table, $why, $sql) = @_;
+	local $Test::Builder::Level = $Test::Builder::Level + 1;
+	my (undef, undef, $said) = $a->server->psql($a->dbname, $sql // "TRUNCATE $table");
+	like($said, qr/NOTICE: +TRUNCATE is replicated row by row\nDETAIL: .*$why/, "a notice: $what");
+	return by_rows_ok($what, $table);
+}
+
+# Checks which nodes have given a table new files, how many rows are left, and that none has a
+# tombstone.
+sub freed_ok
+{
+	my ($what, $table, $freed, $rows) = @_;
+	local $Test::Builder::Level = $Test::Builder::Level + 1;
+	my $is = on_all("SELECT pg_relation_size('$table') < 100000, count(*) FROM $table");
+	return is(join(' ', $is, map { $_->tombstones($table) } $g->nodes),
+		join(' ', (map { "$_|" . ($rows // 0) } split ' ', $freed), 0, 0, 0), $what);
 }
 
 make_table('t');
@@ -142,8 +164,17 @@ $session->query_safe($_) for 'SET ROLE cleaner', 'TRUNCATE granted', 'RESET ROLE
 whole_ok('by a role that has no other', 'granted');
 
 make_table('in_block');
-$a->as_owner->sql('BEGIN; TRUNCATE in_block; COMMIT');
-by_rows_ok('in a transaction block', 'in_block');
+says_why_ok(
+	'in a transaction block',
+	'in_block',
+	'not a transaction by itself',
+	'BEGIN; TRUNCATE in_block; COMMIT');
+$a->sql('INSERT INTO in_block VALUES (1)');
+is( ($a->server->psql($a->dbname, 'VACUUM FULL in_block; TRUNCATE in_block'))[2] =~ /row by row/
+	? 1
+	: 0,
+	0,
+	'a small TRUNCATE has no notice');
 
 # Runs statements on a by the extended protocol, as most drivers do, and all in one transaction.
 sub pipeline
@@ -167,57 +198,140 @@ whole_ok('alone in a pipeline', 'prepared');
 make_table(
 	'counted', q{ALTER TABLE counted ADD n int;
 	SELECT converge.set_strategy('counted', 'n', 'counter')});
-$a->as_owner->sql('TRUNCATE counted');
-by_rows_ok('with a counter', 'counted');
+says_why_ok('with a counter', 'counted', 'public.counted has a CRDT column or a merge strategy');
 
 my $peer = $b->server->background_psql($b->dbname);
 make_table('written');
+
+# The open transaction keeps b's horizon below the next row, which therefore needs its tombstone.
 $peer->query_safe('BEGIN; INSERT INTO written VALUES (0)');
+$b->sql('INSERT INTO written VALUES (-1)');
+$g->sync;
 $a->as_owner->sql('TRUNCATE written');
+$g->sync;
+is($b->sql('SELECT count(*) FROM written'), 0, 'a peer that cannot lock the table goes on');
 $peer->query_safe('COMMIT');
-by_rows_ok('a concurrent insert stays', 'written', 1);
+is(on_all('SELECT id FROM written'), '0 0 0', 'a concurrent insert stays, and no earlier one');
+is(join(' ', map { $_->tombstones('written') } $g->nodes), '1 1 1', 'with one tombstone');
+is(on_all(q{SELECT pg_relation_size('written') < 100000}), 't f t', 'the others free the disk');
 
 make_table('seen');
-$peer->query_safe('BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1');
+$peer->query_safe('BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT count(*) FROM t');
+$a->sql('INSERT INTO t VALUES (1)');
 $a->as_owner->sql('TRUNCATE seen');
-$g->sync;
-is($peer->query_safe('SELECT count(*) FROM seen'), 600, 'an older snapshot keeps its rows');
+freed_ok('a report on another table is not in the way', 'seen', 't t t');
 $peer->query_safe('COMMIT');
-by_rows_ok('for that snapshot', 'seen');
 
-# b is behind.  A report begins there once the rows are copied, and their TRUNCATE has begun.
-make_table('archived', 'CREATE TABLE archive (LIKE archived INCLUDING ALL)');
-my $gate = $b->server->background_psql($b->dbname);
-$gate->query_safe('BEGIN; LOCK archive IN SHARE MODE');
-$a->sql('INSERT INTO archive TABLE archived');
-$session->query_until(qr/begun/, "\\echo begun\nTRUNCATE archived;\n");
-$a->wait_for(
-	q{SELECT EXISTS (TABLE converge.migration_locks) OR EXISTS (SELECT FROM pg_stat_activity
-		WHERE query = 'TRUNCATE archived;' AND state = 'idle')});
-$peer->query_safe('BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1');
-$gate->quit;
+# On one server, the TRUNCATE of both tables would wait for this reader.
+make_table($_) for qw(read unread);
+$peer->query_safe('BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT FROM read LIMIT 0');
+$a->as_owner->sql('TRUNCATE unread, read');
+freed_ok('a reader keeps only its own node from freeing the disk', 'unread', 't f t');
+is($peer->query_safe('SELECT count(*) FROM (TABLE read UNION ALL TABLE unread) t; COMMIT'),
+	1200, 'and keeps the rows of all tables');
+
+make_table('awaited');
+my $own = $a->server->background_psql($a->dbname);
+$own->query_safe('BEGIN; SELECT FROM awaited LIMIT 0');
+$a->fails_ok(
+	q{SET lock_timeout = '200ms'; TRUNCATE awaited},
+	'55P03',
+	qr/lock timeout/,
+	'lock_timeout limits the wait for a reader of its own node');
+$session->query_until(qr/begun/, "\\echo begun\nTRUNCATE awaited;\n");
+$a->wait_for(q{SELECT count(*) FROM pg_locks WHERE relation = 'awaited'::regclass AND NOT granted},
+	1);
+$own->quit;
 $session->query_safe('SELECT 1');
-$g->sync;
-is($peer->query_safe('SELECT count(*) FROM (TABLE archived UNION TABLE archive) t; COMMIT'),
-	600, 'a snapshot that lacks the copy of the rows keeps them');
+freed_ok('it waits for that reader, as on one server', 'awaited', 't t t');
+
+# Keeps b behind, and returns a function that lets it catch up.
+$g->migrate('CREATE TABLE gate (id serial PRIMARY KEY)');
+
+sub lag
+{
+	my $gate = $b->server->background_psql($b->dbname);
+	$gate->query_safe('BEGIN; LOCK gate IN SHARE MODE');
+	$a->sql('INSERT INTO gate DEFAULT VALUES');
+	return sub { $gate->quit };
+}
+
+make_table('behind', 'CREATE UNIQUE INDEX ON behind (v) WHERE id < 0');
+my $catch_up = lag();
+$a->as_owner->sql('TRUNCATE behind');
+$b->sql(
+	q{INSERT INTO behind SELECT -1, string_agg(md5(i::text), '') FROM generate_series(1, 80) i;
+	UPDATE behind SET v = 'late' WHERE id = 1});
+$catch_up->();
+freed_ok('a peer that is behind frees the disk, and its later writes stay', 'behind', 't t t', 2);
+is( on_all('SELECT sum(length(v)), (SELECT count(*) FROM converge.quarantined_rows) FROM behind'),
+	'2564|0 2564|0 2564|0',
+	'with their values');
+
+make_table('twice');
+$catch_up = lag();
+$a->as_owner->sql('TRUNCATE twice');
+$a->sql(q{INSERT INTO twice SELECT i, repeat('x', 600) FROM generate_series(1, 600) i});
+like(
+	($a->server->psql($a->dbname, 'TRUNCATE twice'))[2],
+	qr/has yet to run the previous TRUNCATE/,
+	'a second one does not overtake the first');
+$catch_up->();
+by_rows_ok('that second one', 'twice');
+
+# A report begins on b once the rows are copied, but before the copy has arrived.
+$g->migrate(
+	q{CREATE FUNCTION archived_rows() RETURNS int8 STABLE LANGUAGE plpgsql AS $$ BEGIN
+		PERFORM pg_advisory_xact_lock(7);
+		RETURN (SELECT count(*) FROM (TABLE archived UNION TABLE archive) t);
+	END $$});
+for my $report (
+	[
+		'a later statement',
+		'BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT pg_advisory_xact_lock(7);',
+		'SELECT count(*) FROM (TABLE archived UNION TABLE archive) t; COMMIT;',
+		't f t',
+		600
+	],
+	[ 'a function', 'SELECT archived_rows();', '', 't f t', 600 ],
+	[
+		'a query that cannot get to them', 'SELECT 0 FROM pg_advisory_xact_lock(7);', '', 't t t',
+		0
+	])
+{
+	my ($what, $begin, $end, $freed, $rows) = @$report;
+	my $pause = $b->server->background_psql($b->dbname);
+
+	$g->migrate('DROP TABLE IF EXISTS archived, archive');
+	make_table('archived', 'CREATE TABLE archive (LIKE archived INCLUDING ALL)');
+	$catch_up = lag();
+	$a->sql('INSERT INTO archive TABLE archived');
+	$pause->query_safe('SELECT pg_advisory_lock(7)');
+	$peer->query_until(qr/begun/, "\\echo begun\n$begin $end\n");
+	$b->wait_for(
+		q{SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND objid = 7
+		AND classid = 0 AND NOT granted}, 1);
+	$a->as_owner->sql('TRUNCATE archived');
+	$catch_up->();
+	freed_ok("a snapshot lacks the copy of the rows: $what", 'archived', $freed);
+	$pause->quit;
+	like($peer->query_safe(q{SELECT 'end'}), qr/^$rows\nend$/m, "it finds $rows of them");
+}
 
 make_table(
 	'watched',
 	q{CREATE FUNCTION tell() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';
 	CREATE TRIGGER tell AFTER DELETE ON watched FOR EACH ROW EXECUTE FUNCTION tell()});
 $b->sql('SET converge.replicate_ddl = off; ALTER TABLE watched ENABLE REPLICA TRIGGER tell');
-$a->as_owner->sql('TRUNCATE watched');
-by_rows_ok('for a trigger of a peer', 'watched');
+says_why_ok('for a trigger of a peer', 'watched', 'Node "b" .* trigger "tell"');
 
 make_table('own_trigger',
 	'CREATE TRIGGER tell BEFORE TRUNCATE ON own_trigger EXECUTE FUNCTION tell()');
-$a->as_owner->sql('TRUNCATE own_trigger');
-by_rows_ok('with a trigger for TRUNCATE', 'own_trigger');
+says_why_ok('with a trigger for TRUNCATE', 'own_trigger', 'has a TRUNCATE trigger');
 
 make_table('fed');
 $b->sql('SET client_min_messages = error; CREATE PUBLICATION feed FOR TABLE fed');
-$a->as_owner->sql('TRUNCATE fed');
-by_rows_ok('for a feed of a peer', 'fed');
+says_why_ok('for a feed of a peer', 'fed', 'Node "b" .* publication "feed"');
 
 make_table('subscribed');
 $b->server->safe_psql(
@@ -226,25 +340,25 @@ $b->server->safe_psql(
 $b->sql('SET client_min_messages = error; CREATE SUBSCRIPTION source CONNECTION $$'
 	  . $b->server->connstr('postgres')
 	  . '$$ PUBLICATION source WITH (create_slot = false, copy_data = false, enabled = false)');
-$a->as_owner->sql('TRUNCATE subscribed');
-by_rows_ok('for a subscription of a peer, which could not wait', 'subscribed');
+says_why_ok('for a subscription of a peer', 'subscribed', 'has a subscription');
 
 make_table('needed');
 $b->sql(
 	'SET converge.replicate_ddl = off; CREATE SCHEMA mine;
 	CREATE TABLE mine.t (id int REFERENCES needed)'
 );
-$a->as_owner->sql('TRUNCATE needed');
-by_rows_ok('for a local foreign key of a peer', 'needed');
+says_why_ok('for a local foreign key of a peer', 'needed', 'foreign keys');
 
 make_table('no_ddl');
-$a->sql('SET converge.replicate_ddl = off; TRUNCATE no_ddl');
-by_rows_ok('without replicated DDL', 'no_ddl');
+says_why_ok(
+	'without replicated DDL',
+	'no_ddl',
+	'does not replicate DDL',
+	'SET converge.replicate_ddl = off; TRUNCATE no_ddl');
 
 make_table('refused');
 $b->set('converge.accept_ddl', 'off');
-$a->as_owner->sql('TRUNCATE refused');
-by_rows_ok('if a peer takes no commands', 'refused');
+says_why_ok('if a peer takes no commands', 'refused', 'accepts no commands');
 $b->set('converge.accept_ddl', 'all');
 
 make_table('apart');
@@ -255,6 +369,6 @@ $g->resume;
 by_rows_ok('an unsent insert stays', 'apart', 1);
 
 $_->quit for $session, $peer;
-$g->converged_ok('in the end', qw(t keyless parted parent child written apart));
+$g->converged_ok('in the end', qw(t keyless parted parent child written apart behind twice));
 
 done_testing();

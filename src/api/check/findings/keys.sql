@@ -26,6 +26,18 @@ SELECT CASE n.state WHEN 'unreachable' THEN 'fail' ELSE 'warn' END AS level,
 FROM (SELECT DISTINCT k.relid FROM converge.key_holds k WHERE k.relid <> 0 AND k.stamp > 0) h
     JOIN converge.nodes n ON n.node_name = converge_internal.key_holder(h.relid);
 
+-- code: key_awaited
+-- needs: converge.key_holds WHERE stamp < 0
+SELECT 'warn' AS level,
+    format('table %s', h.relid::regclass) AS subject,
+    format('writers wait for a change of the table''s key that node "%s" made in this node''s '
+        'absence', split_part(h.holder, '~', 1)) AS finding,
+    converge_internal.backlog_obstacle() AS hint,
+    NULL AS command
+FROM (SELECT DISTINCT k.relid, converge_internal.key_holder(k.relid) AS holder
+    FROM converge.key_holds k WHERE k.stamp < 0) h
+WHERE h.holder IS NOT NULL;
+
 -- code: key_change_missed
 -- needs: converge.command_results WHERE error IS NOT NULL
 SELECT 'fail' AS level,

@@ -89,3 +89,13 @@ FROM (SELECT 'setting converge.topology' AS subject, 'the setting' AS user_of_na
 WHERE EXISTS (SELECT FROM converge.nodes n WHERE n.is_local AND n.state = 'active')
     AND u.name NOT IN (SELECT n.node_name FROM converge_internal.stat_get_nodes() n
         UNION ALL SELECT p.name FROM converge.stat_get_peers() p);
+
+-- code: catching_up
+-- needs: converge.behind
+SELECT 'warn' AS level,
+    'this node' AS subject,
+    'writers wait until this node has again what it had before its restore or promotion' AS finding,
+    'To go on without a peer, call converge.peer_pause(). ' || converge_internal.backlog_obstacle()
+        AS hint,
+    NULL AS command
+FROM converge.behind;
