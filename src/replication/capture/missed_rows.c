@@ -10,9 +10,9 @@
  *
  * Such a subscription is refused if it can be foreseen (schema/replicate/subscribers.c).  But it
  * may be older than that rule, and the publisher's replica identity can change at any time.  So
- * before each commit of a worker we compare, by the transaction's statistics, how often it has
- * searched such a table with how many rows it has updated and deleted there.  An error leaves the
- * transaction with the publisher.  Inserts need no search, and are never stopped.
+ * before each commit of a worker we ask the transaction's statistics whether it has read rows of
+ * such a table, which it only does in a search.  An error leaves the transaction with the
+ * publisher.  Inserts need no search, and are never stopped.
  *
  *-------------------------------------------------------------------------
  */
@@ -29,15 +29,6 @@
 #include "utils/lsyscache.h"
 #include "utils/memutils.h"
 
-/* What this transaction has done in a table. */
-typedef struct Counts
-{
-	int64		scans;			/* of the table itself */
-	int64		index_scans;
-	int64		read;			/* rows and index entries */
-	int64		changed;		/* rows that were updated or deleted */
-} Counts;
-
 /* A table or partition that is searched by whole rows, and has a column of ours. */
 typedef struct Searched
 {
@@ -45,11 +36,11 @@ typedef struct Searched
 	List	   *indexes;		/* OIDs of those that a search may use, from PostgreSQL 16 on */
 } Searched;
 
-/* The part of a table's counts that is due to trigger functions. */
+/* How much of a table has been read by trigger functions. */
 typedef struct ByTriggers
 {
 	Oid			relid;
-	Counts		counts;
+	int64		read;
 } ByTriggers;
 
 /* ByTriggers *, for the current transaction; in TopMemoryContext. */
@@ -88,19 +79,23 @@ cvg_has_own_values(Oid relid)
 								 cvg_qualified_name(relid), column), "") > 0;
 }
 
-/* Call one of the functions behind pg_stat_xact_all_tables. */
+/* Return how many rows or index entries of a relation pg_stat_xact_all_tables counts as read. */
 static int64
-counter(PGFunction function, Oid relid)
+tuples_read(Oid relid)
 {
-	return DatumGetInt64(DirectFunctionCall1(function, ObjectIdGetDatum(relid)));
+	return DatumGetInt64(DirectFunctionCall1(pg_stat_get_xact_tuples_returned,
+											 ObjectIdGetDatum(relid)));
 }
 
-/* Return how many rows of a table the statistics count as updated or deleted. */
+/* Return the same for a table and its indexes together. */
 static int64
-changed(Oid relid)
+all_read(const Searched *table)
 {
-	return counter(pg_stat_get_xact_tuples_updated, relid) +
-		counter(pg_stat_get_xact_tuples_deleted, relid);
+	int64		sum = tuples_read(table->relid);
+
+	foreach_oid(index, table->indexes)
+		sum += tuples_read(index);
+	return sum;
 }
 
 /* Return the list of Searched, which is valid until the next call. */
@@ -139,34 +134,20 @@ searched_tables(void)
 		{
 			tables = lappend(tables, table = palloc0_object(Searched));
 			table->relid = atooid(row[0]);
-			has_old_counts |= read_at != 0 && !list_member_oid(before, table->relid) &&
-				(counter(pg_stat_get_xact_numscans, table->relid) > 0 || changed(table->relid) > 0);
 		}
 		if (row[1] != NULL)
 			table->indexes = lappend_oid(table->indexes, atooid(row[1]));
+		has_old_counts |= read_at != 0 && !list_member_oid(before, table->relid) &&
+			all_read(table) > 0;
 	}
 	MemoryContextSwitchTo(old);
 	read_at = version;
 	return tables;
 }
 
-/* Add a table's present counts to *sum, or with a sign of -1 subtract them. */
-static void
-add_counts(Counts *sum, const Searched *table, int sign)
-{
-	sum->scans += sign * counter(pg_stat_get_xact_numscans, table->relid);
-	sum->read += sign * counter(pg_stat_get_xact_tuples_returned, table->relid);
-	sum->changed += sign * changed(table->relid);
-	foreach_oid(index, table->indexes)
-	{
-		sum->index_scans += sign * counter(pg_stat_get_xact_numscans, index);
-		sum->read += sign * counter(pg_stat_get_xact_tuples_returned, index);
-	}
-}
-
 /* Return a table's entry in by_triggers, which is made if need be. */
-static Counts *
-counts_of_triggers(Oid relid)
+static ByTriggers *
+triggers_of(Oid relid)
 {
 	MemoryContext old;
 	ByTriggers *made;
@@ -174,24 +155,13 @@ counts_of_triggers(Oid relid)
 	foreach_ptr(ByTriggers, entry, by_triggers)
 	{
 		if (entry->relid == relid)
-			return &entry->counts;
+			return entry;
 	}
 	old = MemoryContextSwitchTo(TopMemoryContext);
 	by_triggers = lappend(by_triggers, made = palloc0_object(ByTriggers));
 	MemoryContextSwitchTo(old);
 	made->relid = relid;
-	return &made->counts;
-}
-
-/* Has the worker scanned a table since its statistics were last flushed? */
-static bool
-is_scanned(const Searched *table)
-{
-	bool		found = counter(pg_stat_get_xact_numscans, table->relid) > 0;
-
-	foreach_oid(index, table->indexes)
-		found |= counter(pg_stat_get_xact_numscans, index) > 0;
-	return found;
+	return made;
 }
 
 void
@@ -199,8 +169,10 @@ cvg_missed_rows_trigger(bool begins)
 {
 	foreach_ptr(Searched, table, searched_tables())
 	{
-		if (is_scanned(table))
-			add_counts(counts_of_triggers(table->relid), table, begins ? 1 : -1);
+		int64		read = all_read(table);
+
+		if (read > 0)
+			triggers_of(table->relid)->read += begins ? -read : read;
 	}
 }
 
@@ -213,20 +185,12 @@ cvg_missed_rows_check(void)
 		cvg_worker_set("track_counts", "on");
 	foreach_ptr(Searched, table, searched_tables())
 	{
-		Counts		own;
+		int64		read = all_read(table);
 		LOCKTAG		tag;
 
-		if (!is_scanned(table))
-			continue;
-		own = *counts_of_triggers(table->relid);
-		add_counts(&own, table, 1);
-
-		/*
-		 * A sequential search counts twice, and TRUNCATE scans the empty table for each index.
-		 * Without our lock, the counts are those of a transaction that has failed.
-		 */
+		/* without our lock, the counts are those of a transaction that has failed */
 		SET_LOCKTAG_RELATION(tag, MyDatabaseId, table->relid);
-		if (own.read > 0 && (own.scans + 1) / 2 + own.index_scans > own.changed &&
+		if (read > 0 && read > triggers_of(table->relid)->read &&
 			cvg_lock_is_mine(&tag, RowExclusiveLock))
 			missed = lappend_oid(missed, table->relid);
 	}

@@ -32,7 +32,7 @@ extern bool cvg_has_own_values(Oid relid);
 /* In a subscription's worker: a trigger function begins, or ends.  Its scans are no searches. */
 extern void cvg_missed_rows_trigger(bool begins);
 
-/* In a subscription's worker, before a transaction ends: ERROR if it has missed such a row. */
+/* In a subscription's worker, before a transaction ends: ERROR if it may have missed a row. */
 extern void cvg_missed_rows_check(void);
 
 #endif							/* CVG_CAPTURE_MISSED_ROWS_H */
