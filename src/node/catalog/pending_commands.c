@@ -203,6 +203,27 @@ cvg_pending_has_snapshot(const CvgPendingCommand *pending)
 	return is_announced(pending, HAS_SNAPSHOT);
 }
 
+bool
+cvg_yield_to_refreshes(List *commands, CvgSlice table)
+{
+	bool		is_read = false;
+
+	foreach_ptr(CvgPendingCommand, pending, commands)
+	{
+		if (!cvg_pending_is_refresh(pending) || !cvg_pending_uses(pending, table))
+			continue;
+		if (!cvg_pending_has_snapshot(pending))
+			ereport(ERROR,
+					(errcode(ERRCODE_LOCK_NOT_AVAILABLE),
+					 errmsg("changes of table \"%.*s\" wait until the refresh of materialized "
+							"view \"%s\" has begun", CVG_SLICE_ARGS(table),
+							cvg_pending_relation(pending)),
+					 errhint("See converge.pending_commands.")));
+		is_read = true;
+	}
+	return is_read;
+}
+
 void
 cvg_pending_announce_computing(const CvgPendingCommand *pending)
 {

@@ -85,6 +85,13 @@ extern void cvg_pending_announce_snapshot(const CvgPendingCommand *pending);
 /* Has a worker announced that, or is one kept, so that later rows cannot get into the view? */
 extern bool cvg_pending_has_snapshot(const CvgPendingCommand *pending);
 
+/*
+ * Before a peer's change of the table with this name: return whether one of these pending commands
+ * is a refresh that reads it.  Raises ERRCODE_LOCK_NOT_AVAILABLE, to be retried, if such a refresh
+ * has no snapshot yet (schema/run/background.c).
+ */
+extern bool cvg_yield_to_refreshes(List *commands, CvgSlice table);
+
 /* Let others know that a refresh computes its view, until this subtransaction is rolled back. */
 extern void cvg_pending_announce_computing(const CvgPendingCommand *pending);
 

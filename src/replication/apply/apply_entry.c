@@ -86,31 +86,6 @@ cvg_apply_begin(void)
 }
 
 /*
- * Raise an ERROR, to be retried, if the current entry changes a table that a queued REFRESH reads,
- * and that has no snapshot yet (schema/run/background.c).
- */
-static void
-yield_to_refreshes(const CvgApply *ap)
-{
-	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
-	{
-		if (!cvg_pending_is_refresh(pending) || cvg_pending_has_snapshot(pending))
-			continue;
-		for (int i = 0; i < ap->body.ndescriptors; i++)
-		{
-			if (cvg_pending_uses(pending, ap->descs[i]->table) &&
-				!cvg_slice_eq(ap->descs[i]->schema, cvg_slice_cstring(CVG_SCHEMA)))
-				ereport(ERROR,
-						(errcode(ERRCODE_LOCK_NOT_AVAILABLE),
-						 errmsg("changes of table \"%.*s\" wait until the refresh of materialized "
-								"view \"%s\" has begun", CVG_SLICE_ARGS(ap->descs[i]->table),
-								cvg_pending_relation(pending)),
-						 errhint("See converge.pending_commands.")));
-		}
-	}
-}
-
-/*
  * Look up the descriptors that the current entry names, into ap->descs, and set ap->has_commands.
  * ERROR if the peer has not sent one of them, or if one of the tables must not change yet.
  */
@@ -133,7 +108,15 @@ look_up_descriptors(CvgApply *ap)
 		ap->has_commands |= cvg_descriptor_is_commands(ap->descs[i]);
 	}
 	if (unlikely(cvg_may_be_refreshing(ap->db)))
-		yield_to_refreshes(ap);
+	{
+		List	   *pending = cvg_pending_all();
+
+		for (int i = 0; i < ap->body.ndescriptors; i++)
+		{
+			if (!cvg_slice_eq(ap->descs[i]->schema, cvg_slice_cstring(CVG_SCHEMA)))
+				(void) cvg_yield_to_refreshes(pending, ap->descs[i]->table);
+		}
+	}
 }
 
 /*

@@ -13,15 +13,18 @@
  * A peer is first asked whether it can do without the deletes (schema/send/peer_objects.c).  Its
  * yes or no is followed by details, unless it runs 2.0:
  *
- *   slice why not | u8 is behind | if yes, for each table: varint last truncation | clock progress
+ *   slice why not | u8 is behind | u8 has an open write
+ *   | if yes, for each table: varint last truncation | clock progress
  *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
 
 #include "access/xact.h"
+#include "core/base/backoff.h"
 #include "core/members/group_id.h"
 #include "node/backend/transaction_list.h"
+#include "node/backend/wait_event.h"
 #include "node/catalog/change_quarantine.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/doubts.h"
@@ -37,6 +40,7 @@
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
 #include "node/sql/sql.h"
+#include "pgstat.h"
 #include "replication/session/read_wait.h"
 #include "schema/notes/notes.h"
 #include "schema/notes/truncations.h"
@@ -47,9 +51,11 @@
 #include "storage/table/user_tables.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/lsyscache.h"
+#include "utils/timestamp.h"
 
 /* A node is behind if it needs longer than this for the entries that the issuer has. */
 #define CATCH_UP_MS			600
+#define LOOK_AGAIN_MS		20
 
 /* The truncations (CvgArrivedTruncation *) that this transaction has yet to run. */
 static List *arrived = NIL;
@@ -162,15 +168,42 @@ why_unwelcome(const char *names, const char *layout, List **leaves)
 	return cvg_pending_all() != NIL ? "It has yet to finish a slow command." : NULL;
 }
 
+/*
+ * Wait briefly for the clients' transactions that were open at this time, and write to these tables
+ * (OIDs).  Returns whether one is left.  Its updates precede the TRUNCATE, yet would survive a
+ * note.
+ */
+static bool
+has_open_write(List *leaves, TimestampTz asked_at)
+{
+	for (;;)
+	{
+		pgstat_clear_snapshot();
+		if (cvg_trusted_sql("SELECT FROM pg_locks l JOIN pg_stat_activity a USING (pid)"
+							" WHERE relation = ANY ($1) AND database = datid AND granted"
+							"   AND datname = current_database()"
+							"   AND mode = 'RowExclusiveLock'"
+							"   AND backend_xid IS NOT NULL AND xact_start <= $2"
+							"   AND backend_type = 'client backend' LIMIT 1",
+							"Ot", leaves, asked_at) == 0)
+			return false;
+		if (cvg_has_passed(asked_at, GetCurrentTimestamp(), CATCH_UP_MS))
+			return true;
+		(void) cvg_wait_latch(LOOK_AGAIN_MS, CVG_WAIT_MIGRATION);
+	}
+}
+
 bool
 cvg_put_truncation_answer(const char *names, const char *layout, CvgSlice progress, CvgBuf *out)
 {
+	TimestampTz asked_at = GetCurrentTimestamp();
 	bool		is_behind = !cvg_token_await(cvg_db(), progress, CATCH_UP_MS);
 	List	   *leaves = NIL;
 	const char *why = why_unwelcome(names, layout, &leaves);
 
 	cvg_put_slice(out, cvg_slice_cstring(why != NULL ? why : ""));
 	cvg_put_u8(out, is_behind);
+	cvg_put_u8(out, why == NULL && has_open_write(leaves, asked_at));
 	foreach_oid(leaf, why == NULL ? leaves : NIL)
 		cvg_put_varint(out, (uint64) truncated_at(leaf));
 
@@ -186,8 +219,10 @@ cvg_get_truncation_answer(CvgReader *r, const char *peer, bool is_welcome, List 
 	bool		has_details = cvg_reader_has_more(r);
 	const char *why = cvg_slice_string(cvg_get_slice(r, r->len));
 	bool		is_level = true;
+	bool		is_written;
 
 	answers->is_behind |= cvg_get_u8(r) != 0;
+	is_written = cvg_get_u8(r) != 0;
 	foreach_oid(leaf, is_welcome ? leaves : NIL)
 		is_level &= cvg_get_int64(r) == truncated_at(leaf);
 	answers->clocks = lappend(answers->clocks, palloc_object(CvgSlice));
@@ -197,6 +232,9 @@ cvg_get_truncation_answer(CvgReader *r, const char *peer, bool is_welcome, List 
 									  has_details ? " " : "", why);
 	else if (!cvg_reader_ok(r))
 		answers->needs_holds = psprintf("Node \"%s\" has yet to be upgraded.", peer);
+	else if (is_written)
+		answers->needs_holds = psprintf("An open transaction of node \"%s\" has written to them.",
+										peer);
 	else if (!is_level)
 		answers->needs_holds = psprintf("This node or node \"%s\" has yet to run the previous "
 										"TRUNCATE.", peer);

@@ -11,9 +11,9 @@
  * meanwhile.  All that needs an exclusive lock, and takes the rows from older snapshots too.
  *
  * The other way deletes the rows one by one, stops nobody, and leaves the space to VACUUM.  We take
- * it if a session has locked a table or has a late snapshot (node/shmem/late_snapshots.h), or if we
- * would keep our lock for long while others need it.  So does a resync, which brings a row's copy
- * in an archive only with its commit.
+ * it if a session has locked a table or has a late snapshot (node/shmem/late_snapshots.h), if an
+ * earlier REFRESH is to read a table, or if we would keep our lock for long while others need it.
+ * So does a resync, which brings a row's copy in an archive only with its commit.
  *
  *-------------------------------------------------------------------------
  */
@@ -24,6 +24,7 @@
 #include "core/base/backoff.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/meta.h"
+#include "node/catalog/pending_commands.h"
 #include "node/catalog/terms.h"
 #include "node/shmem/late_snapshots.h"
 #include "node/shmem/origin_slots.h"
@@ -140,6 +141,21 @@ find_late_snapshot(void)
 	return 0;
 }
 
+/*
+ * Does a queued refresh read one of the tables?  ERROR, to be retried, if it has no snapshot yet.
+ */
+static bool
+is_refreshed_from(const Job *job)
+{
+	List	   *pending = cvg_pending_all();
+	bool		is_read = false;
+
+	foreach_ptr(Removal, removal, job->removals)
+		is_read |= cvg_yield_to_refreshes(pending,
+										  cvg_slice_cstring(get_rel_name(removal->what.root)));
+	return is_read;
+}
+
 /* Does another process wait for one of the tables that we have locked? */
 static bool
 anybody_waits(const Job *job)
@@ -185,7 +201,8 @@ note_if_late(CvgRel *rel, TupleTableSlot *slot, void *arg)
 }
 
 /*
- * Wait for late snapshots, lock all tables, and find their late rows; or give up.  A CvgAttemptFn.
+ * Wait for late snapshots and refreshes, lock all tables, and find their late rows; or give up.  A
+ * CvgAttemptFn.
  */
 static void
 prepare_quick_way(void *arg)
@@ -195,10 +212,11 @@ prepare_quick_way(void *arg)
 	int			nest = 0;
 	pid_t		pid;
 
-	while ((pid = find_late_snapshot()) != 0)
+	while ((pid = find_late_snapshot()) != 0 || is_refreshed_from(job))
 	{
 		if (cvg_has_passed(began, GetCurrentTimestamp(), PATIENCE_MS))
-			give_up(psprintf("process %d took its snapshot while this node was behind", (int) pid));
+			give_up(pid == 0 ? "a materialized view is being refreshed from it" :
+					psprintf("process %d took its snapshot while this node was behind", (int) pid));
 		(void) cvg_wait_latch(LOOK_AGAIN_MS, CVG_WAIT_MIGRATION);
 	}
 	job->locked_at = GetCurrentTimestamp();
@@ -411,6 +429,8 @@ cvg_run_truncations(CvgApply *ap)
 		job.removals = lappend(job.removals, palloc_object(Removal));
 		*(Removal *) llast(job.removals) = (Removal) {&job, *what};
 	}
+	if (!ap->resyncing && !ap->joining)
+		(void) is_refreshed_from(&job);
 	is_quick = try_quick_way(&job);
 	foreach_ptr(Removal, removal, job.removals)
 		remove_rows(removal, is_quick);

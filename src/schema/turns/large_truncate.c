@@ -31,6 +31,7 @@
 #include "catalog/pg_inherits.h"
 #include "catalog/pg_trigger.h"
 #include "commands/trigger.h"
+#include "core/base/backoff.h"
 #include "libpq/libpq.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/replicated.h"
@@ -55,6 +56,7 @@
 #include "tcop/pquery.h"
 #include "utils/acl.h"
 #include "utils/lsyscache.h"
+#include "utils/timestamp.h"
 
 /* From this size of its tables on, a TRUNCATE is worth the round trips. */
 #define LARGE_BYTES		(4 * 1024 * 1024)
@@ -273,6 +275,18 @@ ask(Truncate *t, CvgSlice progress)
 		psprintf("The nodes could not be asked: %s.", error->message);
 }
 
+/* Wait briefly until this node has all that the peers had when they answered.  Has it? */
+static bool
+has_answered_writes(const Truncate *t)
+{
+	foreach_ptr(CvgSlice, progress, t->answers.clocks)
+	{
+		if (!cvg_token_await(cvg_db(), *progress, PATIENCE_MS))
+			return false;
+	}
+	return true;
+}
+
 /*
  * Ask all nodes, and claim and lock the tables.  Returns NULL if that has worked, or else why the
  * rows have to be deleted one by one.
@@ -282,6 +296,8 @@ prepare(Truncate *t)
 {
 	const char *objection;
 	ErrorData  *error = NULL;
+	TimestampTz began;
+	bool		has_waited;
 
 	(void) cvg_await_catch_up(cvg_db());
 	objection = ask(t, cvg_progress_clock(cvg_db()));
@@ -293,17 +309,18 @@ prepare(Truncate *t)
 		return psprintf("The tables are in use, or a node is behind. %s", t->answers.needs_holds);
 
 	/* only a write that crosses this statement may be late, and survive it */
-	foreach_ptr(CvgSlice, progress, t->answers.clocks)
-	{
-		if (!cvg_token_await(cvg_db(), *progress, PATIENCE_MS))
-			return "This node is behind.";
-	}
+	if (!has_answered_writes(t))
+		return "This node is behind.";
 
 	/* this takes as long as on one server, so the answers may be outdated afterwards */
-	if ((objection = own_objection(t, AccessExclusiveLock)) != NULL ||
-		(objection = ask(t, cvg_make_clock(NULL, 0))) != NULL ||
+	began = GetCurrentTimestamp();
+	objection = own_objection(t, AccessExclusiveLock);
+	has_waited = cvg_has_passed(began, GetCurrentTimestamp(), PATIENCE_MS);
+	if (objection != NULL || (objection = ask(t, cvg_make_clock(NULL, 0))) != NULL ||
 		(objection = t->answers.needs_holds) != NULL)
 		return objection;
+	if (has_waited && !has_answered_writes(t))
+		return "Another node has written to the tables while this one waited for its lock.";
 	error = cvg_attempt(claim_tables, t);
 	cvg_rethrow_if_canceled(error);
 	return error == NULL ? NULL : "Another node is migrating a table, or does not answer.";

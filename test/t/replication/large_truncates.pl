@@ -204,16 +204,25 @@ my $peer = $b->server->background_psql($b->dbname);
 make_table('written');
 
 # The open transaction keeps b's horizon below the next row, which therefore needs its tombstone.
-$peer->query_safe('BEGIN; INSERT INTO written VALUES (0)');
+$peer->query_safe('BEGIN; INSERT INTO t VALUES (0); SELECT FROM written LIMIT 0');
 $b->sql('INSERT INTO written VALUES (-1)');
 $g->sync;
 $a->as_owner->sql('TRUNCATE written');
 $g->sync;
 is($b->sql('SELECT count(*) FROM written'), 0, 'a peer that cannot lock the table goes on');
-$peer->query_safe('COMMIT');
+$peer->query_safe('INSERT INTO written VALUES (0); COMMIT');
 is(on_all('SELECT id FROM written'), '0 0 0', 'a concurrent insert stays, and no earlier one');
 is(join(' ', map { $_->tombstones('written') } $g->nodes), '1 1 1', 'with one tombstone');
 is(on_all(q{SELECT pg_relation_size('written') < 100000}), 't f t', 'the others free the disk');
+
+make_table('updated');
+$peer->query_safe(q{BEGIN; UPDATE updated SET v = 'done' WHERE id <= 5});
+like(
+	($a->server->psql($a->dbname, 'TRUNCATE updated'))[2],
+	qr/An open transaction of node "b" has written/,
+	'a notice: for an open write of a peer');
+$peer->query_safe('COMMIT');
+is(on_all('SELECT count(*) FROM updated'), '0 0 0', 'the rows that it had updated are gone too');
 
 make_table('seen');
 $peer->query_safe('BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT count(*) FROM t');
@@ -241,9 +250,21 @@ $a->fails_ok(
 $session->query_until(qr/begun/, "\\echo begun\nTRUNCATE awaited;\n");
 $a->wait_for(q{SELECT count(*) FROM pg_locks WHERE relation = 'awaited'::regclass AND NOT granted},
 	1);
-$own->quit;
+$own->query_safe('COMMIT');
 $session->query_safe('SELECT 1');
 freed_ok('it waits for that reader, as on one server', 'awaited', 't t t');
+
+fill($b, 'awaited');
+$own->query_safe('BEGIN; SELECT FROM awaited LIMIT 0');
+$session->query_until(qr/begun/,
+	"SET client_min_messages = warning;\n\\echo begun\nTRUNCATE awaited;\n");
+$a->wait_for(
+	q{SELECT count(*) FROM pg_locks WHERE relation = 'awaited'::regclass AND NOT granted
+	AND waitstart < now() - interval '1.5 s'}, 1);
+$b->sql(q{UPDATE awaited SET v = 'done' WHERE id <= 5});
+$own->quit;
+$session->query_safe('SELECT 1');
+is(on_all('SELECT count(*) FROM awaited'), '0 0 0', 'no row stays that was updated meanwhile');
 
 # Keeps b behind, and returns a function that lets it catch up.
 $g->migrate('CREATE TABLE gate (id serial PRIMARY KEY)');
@@ -267,6 +288,22 @@ freed_ok('a peer that is behind frees the disk, and its later writes stay', 'beh
 is( on_all('SELECT sum(length(v)), (SELECT count(*) FROM converge.quarantined_rows) FROM behind'),
 	'2564|0 2564|0 2564|0',
 	'with their values');
+
+make_table(
+	'staged', 'CREATE MATERIALIZED VIEW slow AS SELECT 1 FROM pg_advisory_xact_lock(8) WITH NO DATA;
+	CREATE MATERIALIZED VIEW total AS SELECT count(*) FROM staged WITH NO DATA');
+$peer->query_safe('SELECT pg_advisory_lock(8)');
+$catch_up = lag();
+$a->as_owner->sql($_)
+  for 'REFRESH MATERIALIZED VIEW slow', 'REFRESH MATERIALIZED VIEW total', 'TRUNCATE staged';
+$catch_up->();
+$b->wait_for(
+	q{SELECT NOT EXISTS (TABLE staged)
+	OR EXISTS (SELECT FROM converge.stuck_entries WHERE error ~ 'until the refresh')});
+$peer->query_safe('SELECT pg_advisory_unlock(8)');
+is( on_all('SELECT *, (SELECT count(*) FROM staged) FROM total'),
+	'600|0 600|0 600|0',
+	'an earlier refresh gets the rows');
 
 make_table('twice');
 $catch_up = lag();
