@@ -23,6 +23,7 @@
 #include "node/backend/scope.h"
 #include "node/catalog/replicated.h"
 #include "node/sql/sql.h"
+#include "node/sql/try_catch.h"
 #include "schema/ddl/ddl.h"
 #include "schema/run/background.h"
 #include "schema/run/run_command.h"
@@ -30,6 +31,7 @@
 #include "schema/send/send_command.h"
 #include "schema/send/send_detach.h"
 #include "steps.h"
+#include "storage/loss/orphan_keys.h"
 #include "storage/table/user_tables.h"
 #include "utils/snapmgr.h"
 
@@ -191,6 +193,62 @@ moved_tree(Node *stmt)
 		cvg_table_tree(moved, NoLock) : NIL;
 }
 
+/* A foreign key, a former partition of the table that it refers to, and what was found. */
+typedef struct Referring
+{
+	const CvgOrphanKey *key;
+	Oid			partition;
+	bool		exists;
+} Referring;
+
+/* Find out whether a row refers to one of the partition.  A CvgAttemptFn. */
+static void
+find_referring_row(void *arg)
+{
+	Referring  *r = arg;
+	CvgAsOwner	outer;
+	Portal		portal;
+
+	PushActiveSnapshot(GetLatestSnapshot());
+	portal = cvg_orphan_cursor(r->key,
+							   psprintf("SELECT FROM %s c WHERE EXISTS (SELECT FROM %s p WHERE %s)",
+										cvg_own_rows(r->key->table), cvg_own_rows(r->partition),
+										r->key->matches), 0, NULL, NULL, &outer);
+	SPI_cursor_fetch(portal, true, 1);
+	r->exists = SPI_processed > 0;
+	cvg_orphan_cursor_close(portal, &outer);
+	PopActiveSnapshot();
+}
+
+/*
+ * ERROR if rows refer to a partition that has just been detached concurrently.  The server checks
+ * that only at the start.  But other nodes have seen the partition since, and would refuse.
+ */
+static void
+check_unreferenced(Oid parent, Oid partition)
+{
+	CommandCounterIncrement();
+	foreach_ptr(CvgOrphanKey, key, cvg_orphan_keys(InvalidOid))
+	{
+		Referring	referring = {key, partition};
+
+		if (!list_member_oid(cvg_with_ancestors(parent), key->parent))
+			continue;
+
+		/* if the owner of the referring table may not read the partition, we cannot tell */
+		cvg_rethrow_if_canceled(cvg_attempt_undone(find_referring_row, &referring));
+		if (referring.exists)
+			ereport(ERROR,
+					(errcode(ERRCODE_FOREIGN_KEY_VIOLATION),
+					 errmsg("removing partition \"%s\" violates foreign key constraint \"%s\"",
+							get_rel_name(partition), key->name),
+					 errdetail("Another node has written rows of table \"%s\" that refer to it.",
+							   get_rel_name(key->table)),
+					 errhint("Change or delete those rows, and use DETACH PARTITION ... "
+							 "FINALIZE.")));
+	}
+}
+
 /* Run a statement, after preparing for leaving partitions in its way.  A utility hook step. */
 void
 cvg_unfinished_detach_utility(CvgUtility *u)
@@ -200,6 +258,9 @@ cvg_unfinished_detach_utility(CvgUtility *u)
 	Oid			table = own_partitioned_table(OidIsValid(detached) ?
 											  ((AlterTableStmt *) stmt)->relation :
 											  table_with_partitions(stmt));
+	bool		ends_detach = OidIsValid(table) && OidIsValid(detached) &&
+		cvg_concurrent_detach(stmt) != NULL && cvg_outgoing != NULL &&
+		cvg_outgoing->keeps_partition;
 
 	if (OidIsValid(table) && OidIsValid(detached))
 		before_detach(table, detached, linitial(((AlterTableStmt *) stmt)->cmds));
@@ -213,4 +274,6 @@ cvg_unfinished_detach_utility(CvgUtility *u)
 	foreach_oid(member, moved_tree(stmt))
 		before_change(member);
 	cvg_utility_go_on(u);
+	if (ends_detach)
+		check_unreferenced(table, detached);
 }
