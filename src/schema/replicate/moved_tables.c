@@ -129,7 +129,7 @@ cvg_partition_becomes_table(Oid relid, Oid root, const CvgPartitionBounds *bound
 	copy_access(relid, root, has_past);
 	cvg_history_note(relation);
 	table_close(relation, NoLock);
-	cvg_create_own_triggers(tree);
+	cvg_create_triggers_like(tree, root);
 	if (cvg_label_sources_of(root) != NULL)
 		cvg_label_set_trigger(relid, cvg_label_arguments(cvg_label_sources_of(root)));
 	cvg_mark_former_partition(relid, CVG_TRIGGER_TRUNCATE);
@@ -248,6 +248,7 @@ cvg_table_becomes_partition(Oid relid, Oid root, const CvgPartitionBounds *bound
 		(!outside && cvg_state_location_of(relid) == CVG_STATES_IN_COLUMN);
 	if (keeps_states && cvg_state_location_of(relid) != cvg_state_location_of(root))
 		(outside ? cvg_move_states_out : cvg_move_states_in) (relid, tree);
+	cvg_hand_over_subscription(relid, root);
 	cvg_take_down(tree, &reg);
 	forget_strategies(relid);
 	foreach_oid(member, keeps_states ? NIL : tree)

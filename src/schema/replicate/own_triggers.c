@@ -37,6 +37,7 @@
 #include "node/catalog/comparisons.h"
 #include "node/catalog/meta.h"
 #include "node/sql/internal_schema.h"
+#include "node/sql/sql.h"
 #include "parser/parser.h"
 #include "schema/replicate/own_triggers.h"
 #include "schema/replicate/replicate.h"
@@ -54,6 +55,15 @@
  *		Creating the triggers
  * ----------------------------------------------------------------
  */
+
+/* The arguments of the stamp trigger, by their number. */
+enum
+{
+	CAPTURING, BY_DEFAULT, BY_CHOICE
+};
+static const char *const stamp_arguments[] = {
+	"", "'except subscriptions'", "'except subscriptions', 'by choice'"
+};
 
 /* Returns the parse tree of a CREATE TRIGGER command. */
 static CreateTrigStmt *
@@ -94,7 +104,7 @@ cvg_default_trigger(const char *name, Oid relid)
 {
 	bool		is_marked = strcmp(name, CVG_TRIGGER_STAMP) == 0;
 
-	return trigger_statement(name, relid, is_marked ? "'except subscriptions'" : "");
+	return trigger_statement(name, relid, is_marked ? stamp_arguments[BY_DEFAULT] : "");
 }
 
 /* The arguments of create_trigger(). */
@@ -160,14 +170,15 @@ create_truncate_triggers(List *tree, char firing)
 		create_trigger(trigger_statement(CVG_TRIGGER_TRUNCATE, member, ""), member, firing);
 }
 
-/* Create all triggers of a replicated table, with this statement for the stamp trigger. */
+/* Create all triggers of a replicated table, with this index in stamp_arguments. */
 static void
-create_triggers(List *tree, CreateTrigStmt *stamp)
+create_triggers(List *tree, int form)
 {
 	Oid			relid = linitial_oid(tree);
 
 	cvg_check_subscribers_later(relid);
-	create_trigger(stamp, relid, TRIGGER_FIRES_ALWAYS);
+	create_trigger(trigger_statement(CVG_TRIGGER_STAMP, relid, stamp_arguments[form]), relid,
+				   TRIGGER_FIRES_ALWAYS);
 	create_capture_trigger(relid, TRIGGER_FIRES_ALWAYS);
 	create_truncate_triggers(tree, TRIGGER_FIRES_ALWAYS);
 }
@@ -177,7 +188,38 @@ cvg_create_own_triggers(List *tree)
 {
 	foreach_oid(member, tree)
 		cvg_check_none_leaving(member);
-	create_triggers(tree, cvg_default_trigger(CVG_TRIGGER_STAMP, linitial_oid(tree)));
+	create_triggers(tree, BY_DEFAULT);
+}
+
+/* Return the index in stamp_arguments for a table.  The oldest form counts as the default. */
+static int
+stamp_form(Oid relid)
+{
+	Relation	rel = table_open(relid, AccessShareLock);
+	const Trigger *stamp = cvg_find_trigger(rel->trigdesc, CVG_TRIGGER_STAMP);
+	int			form = stamp != NULL && stamp->tgenabled == TRIGGER_FIRES_ALWAYS ?
+		Min(stamp->tgnargs, BY_CHOICE) : BY_DEFAULT;
+
+	table_close(rel, NoLock);
+	return form;
+}
+
+void
+cvg_create_triggers_like(List *tree, Oid model)
+{
+	foreach_oid(member, tree)
+		cvg_check_none_leaving(member);
+	create_triggers(tree, stamp_form(model));
+}
+
+void
+cvg_hand_over_subscription(Oid relid, Oid root)
+{
+	if (stamp_form(relid) == CAPTURING && stamp_form(root) == BY_DEFAULT &&
+		cvg_trusted_sql("SELECT FROM converge.subscribed_tables"
+						" HAVING bool_or(\"table\"::oid = $1) AND NOT bool_or(\"table\"::oid = $2)",
+						"oo", relid, root) > 0)
+		create_triggers(cvg_table_tree(root, ShareRowExclusiveLock), CAPTURING);
 }
 
 /* Returns pg_trigger.tgenabled of a table's capture trigger; TRIGGER_DISABLED if there is none. */
@@ -232,8 +274,7 @@ CVG_FUNCTION(capture_subscriptions)
 {
 	List	   *tree = lock_own_tree(PG_GETARG_OID(0));
 
-	create_triggers(tree, trigger_statement(CVG_TRIGGER_STAMP, PG_GETARG_OID(0), PG_GETARG_BOOL(1) ?
-											"" : "'except subscriptions', 'by choice'"));
+	create_triggers(tree, PG_GETARG_BOOL(1) ? CAPTURING : BY_CHOICE);
 	PG_RETURN_VOID();
 }
 

@@ -33,6 +33,15 @@ extern void cvg_create_parsed_trigger(CreateTrigStmt *stmt, Oid relid);
  */
 extern void cvg_create_own_triggers(List *tree);
 
+/* Likewise, but treat the rows of subscriptions as another replicated table does. */
+extern void cvg_create_triggers_like(List *tree, Oid model);
+
+/*
+ * Before a replicated table is attached to another: if it passes on the rows of a subscription,
+ * have the root do so, unless that has a subscription or a user has chosen otherwise.
+ */
+extern void cvg_hand_over_subscription(Oid relid, Oid root);
+
 /*
  * Create the TRUNCATE trigger, which the server does not clone, on the tree of a new partition.
  * root is the replicated table that the partition belongs to.

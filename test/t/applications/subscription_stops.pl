@@ -215,6 +215,21 @@ for my $t (qw(by_key by_local))
 }
 $a->sql('ALTER SYSTEM RESET track_counts; SELECT pg_reload_conf()');
 
+# --- a subscribed table joins a partitioned one, and leaves it
+publish('part', '(id int PRIMARY KEY, v text)');
+$g->migrate('CREATE TABLE whole (id int PRIMARY KEY, v text) PARTITION BY RANGE (id)');
+subscribe('part', '');
+await_copy();
+my $id = 0;
+for my $command ('ATTACH PARTITION part FOR VALUES FROM (0) TO (9)', 'DETACH PARTITION part')
+{
+	$b->as_owner->sql("ALTER TABLE whole $command");
+	$g->sync;
+	shop(sprintf 'INSERT INTO part VALUES (%d)', ++$id);
+	ok($b->happens('SELECT count(*) FROM part', $id), "its rows are passed on after $command");
+}
+$a->sql('DROP SUBSCRIPTION part');
+
 # --- prepared transactions that could not be foreseen
 publish('payment', '(id int PRIMARY KEY, v text)');
 $a->sql(q{SELECT converge.capture_subscriptions('payment', false)});
