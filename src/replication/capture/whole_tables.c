@@ -176,7 +176,13 @@ capture_over_tombstone(TableScanState *scan, TupleTableSlot *slot, CvgSlice stat
 	if (cvg_command_is_foreign() &&
 		cvg_is_replacement(scan->takers->removals, grave.state, state, false))
 		is_other = false;
-	if (is_other && cvg_command_is_foreign())
+
+	/* the issuer has written the row over this tombstone, or had forgotten the tombstone by then */
+	if (is_other && cvg_command_is_foreign() && scan->attached.known.len > 0 &&
+		cvg_rowstate_covered(grave.state, scan->attached.known) &&
+		cvg_rowstate_covered(state, scan->attached.known))
+		(void) cvg_shelf_delete(CVG_TOMBSTONES, &grave.tid);
+	else if (is_other && cvg_command_is_foreign())
 	{
 		scan->has_put_off = true;
 		record_if_undone(scan, slot, &grave);
