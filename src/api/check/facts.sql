@@ -263,15 +263,18 @@ COMMENT ON VIEW converge_internal.own_access IS
     'internal: hashes of owners and privileges, to compare with those of peers';
 
 -- The privileges on each object as a sorted array, without what own_access ignores and those of the
--- owner.  An item has the column or '', the role or '' for PUBLIC, the privilege, and whether it
--- may be granted.
+-- owner.  An item has the column or '', the role or '' for PUBLIC, the privilege, whether it may be
+-- granted, the grantor or '' for the owner, and whether the owner is a superuser.
 CREATE VIEW converge_internal.own_grants AS
     SELECT o.name, COALESCE(jsonb_agg(DISTINCT jsonb_build_array(o.part, COALESCE(g.rolname, ''),
-            a.privilege_type, a.is_grantable)) FILTER (WHERE a.privilege_type <> 'MAINTAIN'
+            a.privilege_type, a.is_grantable,
+            CASE WHEN a.grantor = o.owner THEN '' ELSE pg_get_userbyid(a.grantor) END, w.rolsuper))
+            FILTER (WHERE a.privilege_type <> 'MAINTAIN'
                 AND a.grantee <> o.owner AND g.rolsuper IS NOT TRUE), '[]') AS grants
     FROM converge_internal.object_privileges o
         LEFT JOIN aclexplode(NULLIF(o.acl, '{}')) a ON true
         LEFT JOIN pg_roles g ON g.oid = a.grantee
+        LEFT JOIN pg_roles w ON w.oid = o.owner
     WHERE o.kind <> 'defaults'
     GROUP BY o.name;
 COMMENT ON VIEW converge_internal.own_grants IS

@@ -77,10 +77,16 @@ CREATE VIEW converge_internal.role_differences AS
         -- a property that is not listed is the default, which is what the other node has changed
         SELECT format('privilege %s of %s', name, COALESCE('role ' || g.role, 'PUBLIC')),
             s.states[l.here], s.states[l.there], l.here > l.there,
-            format('REVOKE %s%s ON DATABASE %I FROM %s;',
+            -- the peers' roles are not compared, and must not be locked out
+            format('%sREVOKE %s%s ON DATABASE %I FROM %s;',
+                (SELECT string_agg(format('GRANT CONNECT ON DATABASE %I TO %I; ', m.database,
+                        b.name), '' ORDER BY b.name)
+                    FROM both_roles b
+                    WHERE p.name = 'CONNECT' AND b.is_peer AND b.can_login
+                        AND b.is_here = (l.here > l.there)
+                        AND (g.role IS NULL OR g.rolname = ANY (b.member_of))),
                 CASE WHEN least(l.here, l.there) = 2 THEN 'GRANT OPTION FOR ' END, name,
-                CASE WHEN l.here > l.there THEN current_database() ELSE g.their_database END,
-                COALESCE(g.role, 'PUBLIC')),
+                m.database, COALESCE(g.role, 'PUBLIC')),
             format('GRANT %s ON DATABASE %I TO %s%s;', name,
                 CASE WHEN l.here > l.there THEN g.their_database ELSE current_database() END,
                 COALESCE(g.role, 'PUBLIC'),
@@ -103,7 +109,9 @@ CREATE VIEW converge_internal.role_differences AS
                     CASE WHEN p.there = 'revoked' AND p.here IS NULL THEN 2 ELSE 1 END),
                 COALESCE(array_position(s.states, p.there),
                     CASE WHEN p.here = 'revoked' AND p.there IS NULL THEN 2 ELSE 1 END))
-                l (here, there)
+                l (here, there),
+            LATERAL (SELECT CASE WHEN l.here > l.there THEN current_database()
+                ELSE g.their_database END) m (database)
         WHERE l.here <> l.there AND name IN ('CONNECT', 'CREATE', 'TEMPORARY')) d;
 COMMENT ON VIEW converge_internal.role_differences IS
     'internal: memberships, attributes and privileges on the database in which a peer differs';
@@ -114,11 +122,7 @@ CREATE VIEW converge_internal.grant_differences AS
         format('privilege %s on %s of %s', p.text, d.object, COALESCE('role ' || p.role, 'PUBLIC'))
             AS subject,
         d.here > d.there AS is_more_here,
-        format('REVOKE %s%s ON %s FROM %s;',
-            CASE WHEN least(d.here, d.there) = 1 THEN 'GRANT OPTION FOR ' END, p.text, p.target,
-            COALESCE(p.role, 'PUBLIC')) AS take,
-        format('GRANT %s ON %s TO %s%s;', p.text, p.target, COALESCE(p.role, 'PUBLIC'),
-            CASE WHEN greatest(d.here, d.there) = 2 THEN ' WITH GRANT OPTION' END) AS give,
+        c.take, c.give,
         (SELECT d.role WHERE d.role <> '' AND CASE WHEN d.here > d.there
             THEN NOT f.about -> 'roles' @> jsonb_build_array(jsonb_build_object('name', d.role))
             ELSE to_regrole(p.role) IS NULL END AND d.role !~ '^pg_') AS missing_role
@@ -127,7 +131,10 @@ CREATE VIEW converge_internal.grant_differences AS
                 i.item ->> 2 AS privilege,
                 COALESCE(max(1 + (i.item -> 3)::bool::int4) FILTER (WHERE s.is_here), 0) AS here,
                 COALESCE(max(1 + (i.item -> 3)::bool::int4) FILTER (WHERE NOT s.is_here), 0)
-                    AS there
+                    AS there,
+                array_agg(DISTINCT i.item ->> 4) FILTER (WHERE s.is_here) AS grantors_here,
+                array_agg(DISTINCT i.item ->> 4) FILTER (WHERE NOT s.is_here) AS grantors_there,
+                bool_or((i.item -> 5)::bool) AS is_superusers
             FROM (SELECT name, g.grants
                     FROM jsonb_to_recordset(converge_internal.definitions() -> 'grants')
                         g (grants jsonb, objects text[]), unnest(g.objects) name) o
@@ -141,7 +148,22 @@ CREATE VIEW converge_internal.grant_differences AS
         LATERAL (SELECT concat(d.privilege, ' (' || quote_ident(NULLIF(d.part, '')) || ')'),
             regexp_replace(regexp_replace(d.object, '^function ', 'routine '),
                 '^(view|materialized view|foreign table) ', 'table '),
-            quote_ident(NULLIF(d.role, ''))) p (text, target, role)
+            quote_ident(NULLIF(d.role, ''))) p (text, target, role),
+        -- only its grantor can revoke a privilege, and a superuser's command is not replicated
+        LATERAL (SELECT
+                string_agg(format(w.form, format('REVOKE %s%s ON %s FROM %s;',
+                    CASE WHEN least(d.here, d.there) = 1 THEN 'GRANT OPTION FOR ' END, p.text,
+                    p.target, COALESCE(p.role, 'PUBLIC')), g.name), ' ' ORDER BY g.name) AS take,
+                string_agg(format(w.form, format('GRANT %s ON %s TO %s%s;', p.text, p.target,
+                    COALESCE(p.role, 'PUBLIC'),
+                    CASE WHEN greatest(d.here, d.there) = 2 THEN ' WITH GRANT OPTION' END),
+                    g.name), ' ' ORDER BY g.name) AS give
+            FROM unnest(CASE WHEN d.here > d.there THEN d.grantors_here ELSE d.grantors_there END)
+                    g (name),
+                LATERAL (SELECT CASE WHEN g.name = '' AND NOT d.is_superusers THEN '%1$s'
+                    ELSE concat('BEGIN; SET LOCAL converge.replicate_ddl = off; ',
+                        CASE WHEN g.name <> '' THEN 'SET LOCAL ROLE %2$I; ' END, '%1$s COMMIT;')
+                    END) w (form)) c
     WHERE d.here <> d.there AND d.privilege ~ '^[A-Z]+$';
 COMMENT ON VIEW converge_internal.grant_differences IS
     'internal: privileges on objects that either this node or a peer lacks';

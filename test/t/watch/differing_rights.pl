@@ -94,6 +94,28 @@ for my $difference (@differences)
 	ok($a->wait_for($count, '0'), "$name: the choice $way ends the difference");
 }
 
+# Pastes the choices that allow less on b, which is to have no further differences then.
+sub restrict_ok
+{
+	my ($name, $choices) = @_;
+	$b->wait_for($count, $choices);
+	$b->sql($b->sql(q{SELECT command FROM converge.choices() WHERE choice = 'restrict'}));
+	return ok($b->happens($count, '0'), "$name: the command works as it is printed");
+}
+
+run_on($_, 'GRANT INSERT ON salary TO guest WITH GRANT OPTION; CREATE VIEW report AS TABLE salary')
+  for $a, $b;
+run_on($b, "SET ROLE guest; GRANT INSERT ON salary TO $bob");
+restrict_ok('a grant that a role has passed on', 2);
+run_on($b, "GRANT SELECT ON report TO $bob");
+restrict_ok("a grant on a superuser's view", 2);
+$_->sql(q{CREATE ROLE replicator LOGIN; SELECT converge.grant_peer('replicator')}) for $a, $b;
+run_on($a, 'GRANT CONNECT ON DATABASE %d TO replicator');
+run_on($a, 'REVOKE CONNECT ON DATABASE %d FROM PUBLIC');
+restrict_ok('a closed database', 2);
+is($b->sql(q{SELECT has_database_privilege('replicator', current_database(), 'CONNECT')}),
+	't', 'the peers can still connect');
+
 $a->sql("CREATE ROLE newcomer IN ROLE payroll; CREATE ROLE unrelated IN ROLE pg_monitor");
 is( $b->sql(q{SELECT meaning FROM converge.choices() WHERE choice = 'allow'}),
 	'If the node that allows more is right, create role newcomer and run this on this node:',

@@ -59,7 +59,8 @@ SELECT 'warn' AS level,
     format('On node "%s", call converge.add_peer() for "%s".', f.node_name, n.node_name) AS hint,
     NULL AS command
 FROM converge_internal.current_facts f, converge.node n
-WHERE NOT (f.about -> 'peers') ? n.node_name;
+WHERE NOT (f.about -> 'peers') ? n.node_name
+    AND f.heard_at >= converge_internal.facts_valid_since();
 
 -- code: clock_skew
 SELECT CASE WHEN abs(p.clock_ahead) * 1000 > s.setting::float8 THEN 'fail' ELSE 'warn' END AS level,

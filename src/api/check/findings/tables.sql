@@ -49,6 +49,7 @@ FROM converge_internal.current_facts f,
     LATERAL (SELECT r.name FROM converge_internal.replicated_names r
         WHERE r.since < f.heard_at - interval '2 seconds'
         EXCEPT SELECT jsonb_array_elements_text(f.about -> 'tables')) t
+WHERE f.heard_at >= converge_internal.facts_valid_since()
 GROUP BY f.node_name;
 
 -- code: table_missing_here
