@@ -84,7 +84,7 @@ may_have_past(const CvgPeerSlot *peer, const CvgMemberSlot *member)
 {
 	TimestampTz heard_at = Max(member != NULL ? member->received_at : 0, catching_up.began_at);
 
-	if (heard_at > catching_up.began_at &&
+	if (member != NULL && member->received_at > catching_up.began_at &&
 		(member->remarks[CVG_ABOUT_US] & CVG_REMARK_HAS_PAST) != 0)
 		return false;
 	return peer->greeted || !cvg_has_passed(heard_at, GetCurrentTimestamp(), PATIENCE_MS);

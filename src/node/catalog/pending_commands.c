@@ -15,6 +15,7 @@
 
 #include "access/xact.h"
 #include "common/hashfn.h"
+#include "node/backend/errors.h"
 #include "node/catalog/commands.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/pending_commands.h"

@@ -25,6 +25,7 @@
 #include "node/backend/wait_event.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/pending_commands.h"
+#include "node/catalog/roster.h"
 #include "node/catalog/terms.h"
 #include "node/shmem/late_snapshots.h"
 #include "node/shmem/origin_slots.h"
