@@ -97,7 +97,7 @@ is(dumped($london), dumped($paris), 'both nodes dump the same properties');
 $london->sql("GRANT CONNECT ON DATABASE shop TO PUBLIC; ALTER DATABASE shop SET work_mem = '9MB'");
 like(
 	$london->sql($london->sql("SELECT command $findings AND level = 'warn'")),
-	qr/\A.*this node:\|REVOKE CONNECT ON DATABASE shop FROM PUBLIC;$/m,
+	qr/\A.*this node:\|GRANT .* TO replicator; REVOKE CONNECT ON DATABASE shop FROM PUBLIC;$/m,
 	'check() notices a later difference in privileges');
 like(
 	$paris->sql("SELECT level, command $findings ORDER BY 1"),
