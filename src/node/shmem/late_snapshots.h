@@ -33,7 +33,7 @@ extern void cvg_lag_ended(CvgDb *db, CvgStamp since);
  */
 extern void cvg_lasting_snapshot_taken(CvgDb *db);
 
-/* Has that been recorded in this transaction? */
+/* Has this transaction recorded a snapshot with cvg_lasting_snapshot_taken()? */
 extern bool cvg_has_lasting_snapshot(void);
 
 /*

@@ -269,7 +269,10 @@ triggers_enabled(Oid relid)
 
 	/* the command does not reach the TRUNCATE triggers of partitions */
 	cvg_foreach_leaf(leaf, fires ? list_delete_first(cvg_table_tree(relid, AccessShareLock)) : NIL,
-					 NoLock) verify_triggers(leaf);
+					 NoLock)
+	{
+		verify_triggers(leaf);
+	}
 	if (fires && cvg_uncaptured_forget(root))
 		ereport(WARNING,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),

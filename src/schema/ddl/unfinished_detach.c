@@ -193,7 +193,7 @@ moved_tree(Node *stmt)
 		cvg_table_tree(moved, NoLock) : NIL;
 }
 
-/* A foreign key, a former partition of the table that it refers to, and what was found. */
+/* The argument and result of find_referring_row(). */
 typedef struct Referring
 {
 	const CvgOrphanKey *key;

@@ -42,6 +42,7 @@
 #include "node/sql/sql.h"
 #include "pgstat.h"
 #include "replication/session/read_wait.h"
+#include "schema/notes/key_notes.h"
 #include "schema/notes/notes.h"
 #include "schema/notes/truncations.h"
 #include "storage/lmgr.h"
@@ -365,9 +366,7 @@ const char *
 cvg_truncation_arrived(const CvgNote *note)
 {
 	const CvgTruncationNote *sent = &note->truncation;
-	Oid			root = cvg_history_oid(cvg_slice_cstring(note->schema),
-									   cvg_numbered_name(cvg_slice_cstring(note->table),
-														 (int) note->number));
+	Oid			root = cvg_key_note_table(note);
 	CvgTruncationRow row = {root, note->id, sent->at, sent->had};
 	MemoryContext old;
 

@@ -24,7 +24,7 @@ typedef struct CvgLeftCheck
 	const char *definition;
 } CvgLeftCheck;
 
-/* Return that of a partition whose DETACH is unfinished; NULL if it has none, or is no such. */
+/* Return the CHECK that an unfinished DETACH has given a partition, or NULL if there is none. */
 extern CvgLeftCheck *cvg_left_check(Oid partition);
 
 /* Have the other nodes add such a constraint, after a DETACH that they run without CONCURRENTLY. */
