@@ -37,6 +37,12 @@ END $$;
 COMMENT ON FUNCTION converge_internal.shard_query(text, text) IS
     'internal: run statements on a link, and return the one column of the last';
 
+-- Nothing calls this any more, but dumps may have privileges on it.
+CREATE FUNCTION converge_internal.shard_has_function(link text, name text) RETURNS bool
+    LANGUAGE sql STRICT SET search_path TO pg_catalog, pg_temp AS 'SELECT true';
+COMMENT ON FUNCTION converge_internal.shard_has_function(text, text) IS
+    'internal: no longer in use';
+
 CREATE FUNCTION converge_internal.shard_links(shards int4[] DEFAULT NULL) RETURNS text[]
     LANGUAGE plpgsql SET search_path TO pg_catalog, pg_temp
     AS $$

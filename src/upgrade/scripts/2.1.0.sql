@@ -7,5 +7,4 @@ CREATE FUNCTION converge.check_schema() RETURNS void
 SELECT converge.check_schema();
 DROP FUNCTION converge.check_schema();
 
-DROP FUNCTION converge_internal.shard_has_function(pg_catalog.text, pg_catalog.text);
 DROP VIEW converge_internal.finding_branch_outdated;
