@@ -23,6 +23,7 @@
 #include "node/shmem/activity.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/late_snapshots.h"
+#include "node/shmem/lead.h"
 #include "node/shmem/manager_state.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/origin_slots.h"
@@ -71,7 +72,7 @@ static CvgDbArea *const db_areas[] = {
 	&cvg_origins_area, &cvg_ownlog_area, &cvg_past_area, &cvg_peers_area, &cvg_quarantine_area,
 	&cvg_read_repairs_area, &cvg_stamps_area, &cvg_turn_area, &cvg_key_filters_area,
 	&cvg_activity_area, &cvg_renumbering_area, &cvg_refreshes_area, &cvg_wishes_area,
-	&cvg_view_waits_area, &cvg_standby_area, &cvg_lags_area
+	&cvg_view_waits_area, &cvg_standby_area, &cvg_lags_area, &cvg_lead_area
 };
 
 void

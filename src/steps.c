@@ -413,6 +413,7 @@ static const CvgShmemStep shmem_request[] = {
 	cvg_restores_request,
 	cvg_waiters_request,
 	cvg_late_snapshots_request,
+	cvg_lead_request,
 	cvg_auto_join_request,
 	NULL
 };
@@ -425,6 +426,7 @@ static const CvgShmemStep shmem_startup[] = {
 	cvg_restores_startup,
 	cvg_waiters_startup,
 	cvg_late_snapshots_startup,
+	cvg_lead_startup,
 	cvg_auto_join_startup,
 	NULL
 };

@@ -90,6 +90,7 @@ my %text = map { $_ => slurp($_) } @c;
 # The folders below src/, from the bottom up.  A file may use its own folder and those before it.
 my @folders = qw(
   core/base core/crdt core/facts core/row core/log core/stream core/members core/schema core/copy core/majority
+  core/leader
   node/backend node/shmem node/sql node/catalog node/peer
   types
   storage/log storage/rights storage/value storage/table storage/state storage/tombstone
@@ -99,6 +100,7 @@ my @folders = qw(
   schema/notes schema/history schema/run schema/replicate schema/send schema/ids schema/ddl
   schema/turns
   group/members group/copy group/branch group/majority group/setup group/recovery group/worker
+  leader
   api/check api/compare api/group api/majority api/mend api/node api/replicate api/stats
   shards);
 

@@ -52,6 +52,15 @@
 #define CVG_STATUS_BRANCH	0x100	/* it is a branch; whoever passes on its report adds this */
 #define CVG_STATUS_ASIDE	0x200	/* it counts for no side of a split network (quorum.h) */
 #define CVG_STATUS_BEHIND	0x400	/* it was restored or promoted, and its writers wait */
+#define CVG_STATUS_KNOWS_LEAD 0x800 /* it is a member, and has read who is appointed */
+#define CVG_STATUS_FAILOVER 0x1000	/* the appointment in its report has failover */
+#define CVG_STATUS_LEADS	0x2000	/* it is the leader, and serves */
+
+/*
+ * The appointment that the reporter has applied (core/leader/appointment.h) takes two entries of
+ * the horizon clock.  This id has its time; followed by the leader's name, it has its term.
+ */
+#define CVG_APPOINTMENT_ID	"~!"
 
 /* Return the id of the remark about a node.  The buffer must have room for a replica id. */
 static inline CvgSlice

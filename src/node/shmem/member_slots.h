@@ -13,6 +13,7 @@
 
 #include "node/compat.h"
 
+#include "core/leader/appointment.h"
 #include "core/members/heard.h"
 #include "node/shmem.h"
 
@@ -65,6 +66,7 @@ typedef struct CvgMemberSlot
 	CvgStamp	asks;			/* its latest question, or CVG_ASKS_NOTHING; 0 if it wants no
 								 * echoes */
 	int64		status;			/* CVG_STATUS_* bits (core/members/gossip.h) */
+	CvgAppointment appointment; /* of a leader: the latest that it has applied */
 	uint64		digest;			/* changes with the clocks of its report; 0 if it has none */
 	bool		lacks_origins;	/* its progress names origins that are unknown here */
 	int			via;			/* with a fan-out: 1 + the slot of the member whose link with us

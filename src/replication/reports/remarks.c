@@ -20,6 +20,7 @@
 #include "core/schema/turn_formats.h"
 #include "node/guc.h"
 #include "node/shmem/latency_stats.h"
+#include "node/shmem/lead.h"
 #include "node/shmem/manager_state.h"
 #include "node/shmem/node_clocks.h"
 #include "node/shmem/origin_slots.h"
@@ -40,8 +41,8 @@
 typedef struct Entries
 {
 	int			n;
-	CvgClockEntry items[2 * (CVG_MAX_MEMBERS + 1)];
-	char		ids[2 * (CVG_MAX_MEMBERS + 1)][CVG_NAME_LEN];
+	CvgClockEntry items[2 * (CVG_MAX_MEMBERS + 2)];
+	char		ids[2 * (CVG_MAX_MEMBERS + 2)][CVG_NAME_LEN];
 } Entries;
 
 /* Add an entry about a node, unless its value is 0.  make_id() decides whether it is an echo. */
@@ -52,6 +53,24 @@ add_entry(Entries *e, CvgSlice (*make_id) (CvgSlice, char *), const char *node_n
 		return;
 	e->items[e->n] = (CvgClockEntry) {make_id(cvg_slice_cstring(node_name), e->ids[e->n]), value};
 	e->n++;
+}
+
+/* Return the id of an entry about the appointment of a leader. */
+static CvgSlice
+appointment_id(CvgSlice leader, char *buffer)
+{
+	snprintf(buffer, CVG_NAME_LEN, CVG_APPOINTMENT_ID "%.*s", CVG_SLICE_ARGS(leader));
+	return cvg_slice_cstring(buffer);
+}
+
+/* Add the entries of an appointment, if there is one. */
+static void
+add_appointment(Entries *e, const CvgAppointment *appointment)
+{
+	if (appointment->leader[0] == '\0')
+		return;
+	add_entry(e, appointment_id, "", appointment->at);
+	add_entry(e, appointment_id, appointment->leader, appointment->term);
 }
 
 /* ----------------------------------------------------------------
@@ -141,7 +160,8 @@ cvg_remarks_own(CvgDb *db, CvgStamp generation, int64 at)
 		(cvg_db_peers(db)->is_stuck ? CVG_STATUS_STUCK : 0) |
 		(cvg_calls_lately(db) ? CVG_STATUS_CALLS : 0) |
 		(cvg_node_stands_aside(db) ? CVG_STATUS_ASIDE : 0) |
-		(cvg_db_past(db)->is_behind ? CVG_STATUS_BEHIND : 0);
+		(cvg_db_past(db)->is_behind ? CVG_STATUS_BEHIND : 0) | cvg_lead_status(db);
+	add_appointment(&e, &cvg_db_lead(db)->facts.applied);
 	waits = sessions_wait(db);
 	wants = cvg_db_asking(db)->loud_until > at;
 	cvg_foreach_member(m, db)
@@ -199,6 +219,7 @@ cvg_remarks_of(const CvgMemberSlot *member, CvgSlotNames *names, int n)
 		add_entry(&e, cvg_remark_id, (*names)[i], member->remarks[i]);
 	}
 	add_entry(&e, cvg_remark_id, (*names)[CVG_ABOUT_US], member->remarks[CVG_ABOUT_US]);
+	add_appointment(&e, &member->appointment);
 	add_entry(&e, cvg_remark_id, member->node_name,
 			  member->status | (member->branch != 0 ? CVG_STATUS_BRANCH : 0));
 	return cvg_make_clock(e.items, e.n);
@@ -233,7 +254,25 @@ typedef struct Said
 	CvgStamp	echoes[CVG_MAX_MEMBERS];
 	uint8		remarks[CVG_MAX_MEMBERS + 1];
 	int64		status;
+	CvgAppointment appointment;
 } Said;
+
+/* If an entry of a horizon clock is about the appointment, store it there. */
+static void
+read_appointment(CvgClockEntry entry, CvgAppointment *appointment)
+{
+	size_t		prefix = strlen(CVG_APPOINTMENT_ID);
+
+	if (entry.id.len < prefix || memcmp(entry.id.data, CVG_APPOINTMENT_ID, prefix) != 0)
+		return;
+	if (entry.id.len == prefix)
+		appointment->at = entry.value;
+	else
+	{
+		cvg_id_copy(appointment->leader, cvg_slice(entry.id.data + prefix, entry.id.len - prefix));
+		appointment->term = entry.value;
+	}
+}
 
 /* Fill *said from a member's report.  What it says about unknown nodes is left out. */
 static void
@@ -247,6 +286,7 @@ read_said(CvgDb *db, const CvgMemberSlot *member, const CvgReport *report, Said 
 
 		if (entry.id.data[0] != '~')
 			continue;
+		read_appointment(entry, &said->appointment);
 		if (cvg_slice_eq(remarked, cvg_slice_cstring(db->node_name)))
 			said->remarks[CVG_ABOUT_US] = (uint8) entry.value;
 		m = cvg_member_slot(db, remarked.len > 0 ? remarked :
@@ -271,9 +311,10 @@ cvg_remarks_take(CvgDb *db, CvgMemberSlot *member, const CvgReport *report)
 
 	read_said(db, member, report, &said);
 
-	/* a new question, the start of a wait, and that the member is stuck, go to all */
+	/* a new question, the start of a wait or a lead, and that the member is stuck, go to all */
 	urgent = cvg_heard_new_poll(member->echoes[x], said.echoes[x]) ||
-		(said.status & ~member->status & (CVG_STATUS_WAITS | CVG_STATUS_STUCK)) != 0;
+		(said.status & ~member->status &
+		 (CVG_STATUS_WAITS | CVG_STATUS_STUCK | CVG_STATUS_LEADS)) != 0;
 	if (urgent)
 	{
 		member->announced = member->generation;
@@ -301,6 +342,8 @@ cvg_remarks_take(CvgDb *db, CvgMemberSlot *member, const CvgReport *report)
 	memcpy(member->remarks, said.remarks, sizeof(said.remarks));
 	member->asks = said.echoes[x];
 	member->status = said.status;
+	member->appointment = said.appointment;
+	member->appointment.failover = (said.status & CVG_STATUS_FAILOVER) != 0;
 	cvg_member_set_branch(db, member, CVG_BRANCH_REPORTED, (said.status & CVG_STATUS_BRANCH) != 0);
 	return urgent;
 }

@@ -51,6 +51,7 @@
 #include "node/peer/peer_list.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/latency_stats.h"
+#include "node/shmem/lead.h"
 #include "node/shmem/manager_state.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/node_clocks.h"
@@ -319,6 +320,9 @@ cvg_member_absorb(CvgDb *db, const CvgArrivedReport *arrived)
 	CvgMemberSlot *slot = NULL;
 	Wakeups		wake = {0};
 	int64		claimed;
+	CvgAppointment before;
+	bool		is_new;
+	bool		concerns_lead = false;
 
 	/* a member that never talks to us directly may be the only one with entries that we have lost */
 	if ((report->flags & CVG_REPORT_FORGOTTEN) == 0)
@@ -328,22 +332,29 @@ cvg_member_absorb(CvgDb *db, const CvgArrivedReport *arrived)
 	if (!cvg_slice_eq(cvg_slice_cstring(db->node_name), report->node_name) &&
 		!cvg_obituaries_take(db, report))
 		slot = cvg_member_slot_make(db, report->node_name, false);
-	if (slot != NULL &&
+	is_new = slot != NULL &&
 		cvg_report_supersedes(report, cvg_slice_cstring(slot->replica_id),
-							  slot->generation, slot->flags))
+							  slot->generation, slot->flags);
+	if (is_new)
+	{
+		before = slot->appointment;
 		store_report(db, slot, report, &p, &wake);
+	}
 	if (slot != NULL && !is_forgotten(slot))
 	{
 		note_freshness(db, slot, arrived, &wake);
 		note_sender(db, slot, arrived);
+		concerns_lead = cvg_lead_hear(db, slot, is_new ? &before : NULL, arrived->direct);
 	}
 	LWLockRelease(&db->lock);
+	if (concerns_lead)
+		(void) cvg_lead_settle(db, NULL);
 	pfree(p.progress.items);
 	pfree(p.horizon.items);
 	if (p.turn != NULL)
 		pfree(p.turn);
 	cvg_reach_wake(db, wake.has);
-	if (wake.manager)
+	if (wake.manager || concerns_lead)
 		cvg_wake_manager(db);
 	if (wake.migrators)
 		cvg_turn_announce(db);
