@@ -85,6 +85,12 @@ extern bool cvg_apply_wants_foresight(void);
 extern void cvg_apply_foresee_part(int part, CvgSlice bytes);
 extern void cvg_apply_foresee_rows(uint64 descriptor, CvgSlice inserts);
 
+/*
+ * Return the stable clock with what the entries of this transaction have brought, which others see
+ * only after its commit.  It is empty if the transaction applies nothing.
+ */
+extern CvgSlice cvg_applied_stable(void);
+
 /* Does the current entry come from a branch (replication/branch/gate.h)? */
 extern bool cvg_apply_is_gated(void);
 

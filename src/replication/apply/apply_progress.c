@@ -159,6 +159,12 @@ cvg_progress_at_end(CvgXactEnd end)
 		set_pending(ap, false);
 }
 
+CvgSlice
+cvg_applied_stable(void)
+{
+	return publishing != NULL ? publishing->stable.clock : cvg_slice(NULL, 0);
+}
+
 void
 cvg_progress_begin(CvgApply *ap)
 {

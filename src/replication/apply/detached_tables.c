@@ -222,7 +222,12 @@ cvg_was_replaced(CvgArrival *a)
 	RowWork    *w = (RowWork *) a;
 	const CvgShelved *row = &w->shelved[CVG_ROW_QUARANTINED];
 
-	if (w->map->store->plain != NULL || cvg_have_same_birth(found_state(a), row->state))
+	if (w->map->store->plain != NULL)
+		return false;
+
+	/* an ATTACH has not logged a row that has a tombstone (replication/capture/whole_tables.c) */
+	w->is_disputed |= a->location == CVG_ROW_TOMBSTONE;
+	if (cvg_have_same_birth(found_state(a), row->state))
 		return false;
 	if (cvg_is_replacement(takers_for(w)->removals, found_state(a), row->state, true))
 	{

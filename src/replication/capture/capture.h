@@ -90,6 +90,7 @@ typedef struct CvgAttachedRows
 {
 	CvgSlice	known;			/* the rows that this clock covers need not be logged */
 	bool		are_converted;	/* other nodes may have other values for the states of the rest */
+	CvgSlice	stable;			/* cvg_applied_stable() */
 } CvgAttachedRows;
 
 /*

@@ -133,6 +133,17 @@ gives_way(const TableScanState *scan, TupleTableSlot *slot, CvgSlice state, cons
 								   cvg_buf_slice(&image), true);
 }
 
+/* Does the stable clock that has come with the ATTACH let us forget a tombstone? */
+static bool
+is_forgotten_by_issuer(const TableScanState *scan, const CvgKey *key, const CvgShelved *grave)
+{
+	CvgShelved	quarantined;
+
+	return scan->attached.stable.len > 0 &&
+		cvg_rowstate_covered(grave->state, scan->attached.stable) &&
+		!cvg_shelf_find(CVG_QUARANTINE, scan->w.rel, key, NULL, &quarantined);
+}
+
 /*
  * If the key of a row of an attached partition has a tombstone, deal with the row and return true.
  * Otherwise it is still to be logged.
@@ -142,7 +153,8 @@ gives_way(const TableScanState *scan, TupleTableSlot *slot, CvgSlice state, cons
  * A row that knows of the tombstone replaces it.  So does a row that another node attaches, if the
  * deleted one has left with its partition (replication/apply/detached_tables.c).  Otherwise another
  * node has deleted the row while we had no partition for it.  We then quarantine the row, and the
- * next check of quarantined rows merges it with the tombstone.
+ * next check of quarantined rows merges it with the tombstone.  Only the result of that is logged:
+ * a node that has forgotten the tombstone would take the row as it is now for a live one.
  */
 static bool
 capture_over_tombstone(TableScanState *scan, TupleTableSlot *slot, CvgSlice state)
@@ -159,7 +171,8 @@ capture_over_tombstone(TableScanState *scan, TupleTableSlot *slot, CvgSlice stat
 	if (!cvg_shelf_find(CVG_TOMBSTONES, rel, &key, NULL, &grave) ||
 		cvg_tombstone_forgotten(w->db, rel->rootid, cvg_key_hash(rel, &key), grave.state))
 		return false;
-	if ((cvg_insert_replaces(state, grave.state, rel->desc->on_delete) &&
+	if (is_forgotten_by_issuer(scan, &key, &grave) ||
+		(cvg_insert_replaces(state, grave.state, rel->desc->on_delete) &&
 		 cvg_rowstate_ever_deleted(state)) ||
 		(!cvg_have_same_birth(state, grave.state) && gives_way(scan, slot, state, &grave)))
 	{
@@ -190,11 +203,8 @@ capture_over_tombstone(TableScanState *scan, TupleTableSlot *slot, CvgSlice stat
 	else if (is_other || cvg_is_own_state(w, state))
 		cvg_write_row_anew(w, scan->restamp, slot, cvg_slice(NULL, 0));
 	else
-	{
-		cvg_log_inserted(w, slot, state);
 		cvg_quarantine_row(w->relation, rel, slot, &key, state, "partition",
 						   "deleted while its partition was detached");
-	}
 	return true;
 }
 

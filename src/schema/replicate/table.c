@@ -28,6 +28,7 @@
 #include "node/catalog/truncations.h"
 #include "node/shmem/join_state.h"
 #include "node/shmem/node_clocks.h"
+#include "replication/apply/apply.h"
 #include "schema/history/access_record.h"
 #include "schema/history/history.h"
 #include "schema/ids/ids.h"
@@ -159,6 +160,7 @@ capture_rows(List *tree, bool attached)
 		rows = (CvgAttachedRows) {record->seen,
 								  cvg_own_branch() == NULL &&
 									  has_other_numbers(linitial_oid(tree))};
+	rows.stable = cvg_applied_stable();
 	if (cvg_command_is_foreign())
 		cvg_command_defer(capture_left_over, linitial_oid(tree));
 	cvg_foreach_leaf(rel, tree, NoLock)
