@@ -10,8 +10,9 @@
  * (node/catalog/replicated.h), and it takes those of other nodes (replication/apply/rowstore.c).
  *
  * That needs the partition to be defined as its parent is.  A command such as ADD COLUMN would pass
- * it over here, and change it on the other nodes.  If a user issues one here, it is refused.  One
- * of another node has happened already, so we undo the DETACH before it runs.
+ * it over here, and change it on the other nodes.  So it is refused, here and on each node that
+ * can ask us.  If one arrives all the same, we undo the DETACH before it runs.  That is the last
+ * resort, because the server then waits for all older snapshots, and replication with it.
  *
  *-------------------------------------------------------------------------
  */
@@ -28,6 +29,7 @@
 #include "schema/run/background.h"
 #include "schema/run/run_command.h"
 #include "schema/send/command_objects.h"
+#include "schema/send/peer_objects.h"
 #include "schema/send/send_command.h"
 #include "schema/send/send_detach.h"
 #include "steps.h"
@@ -52,6 +54,8 @@ subcommand_needs_partitions(const AlterTableCmd *cmd)
 		case AT_ForceRowSecurity:
 		case AT_NoForceRowSecurity:
 		case AT_ReplicaIdentity:
+		case AT_ResetOptions:
+		case AT_SetOptions:
 		case AT_SetTableSpace:
 			return false;
 		default:
@@ -134,24 +138,62 @@ undo_detach(Oid parent, Oid partition)
 					get_rel_name(partition))));
 }
 
+/* Return a peer that lacks an ability for a table, if the statement is to be sent; or NULL. */
+static const char *
+peer_that_cannot(CvgAbility ability, Oid relid)
+{
+	return cvg_outgoing != NULL && !cvg_command_is_received() && !cvg_table_is_new(relid) ?
+		cvg_peers_can(ability, &(ObjectAddress) {RelationRelationId, relid})->missing_on : NULL;
+}
+
+/* ERROR if "node" is not NULL, and thus names a peer with a leaving partition of this table. */
+static void
+refuse_for_peer(Oid parent, const char *node)
+{
+	if (node != NULL)
+		ereport(ERROR,
+				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
+				 errmsg("a partition of table \"%s\" has an incomplete detach on node \"%s\"",
+						get_rel_name(parent), node),
+				 errdetail("The command could not run on that node as it does here."),
+				 errhint("Let that command end. If it was interrupted, run the FINALIZE that "
+						 "converge.check() prints on that node.")));
+}
+
 /* Before a statement that changes the partitions of a table, deal with one that is leaving it. */
 static void
 before_change(Oid parent)
 {
 	Oid			partition = cvg_leaving_partition(parent);
+	const CvgPendingCommand *pending;
 
 	if (!OidIsValid(partition))
+	{
+		if (get_rel_relkind(parent) == RELKIND_PARTITIONED_TABLE)
+			refuse_for_peer(parent, peer_that_cannot(CVG_CAN_FIND_PARTITIONS, parent));
 		return;
+	}
 	if (!cvg_command_is_received())
 		cvg_check_none_leaving(parent);
 
 	/* if the DETACH is another node's, it is about to end */
-	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
-	{
-		if (pending->detaches && pending->relid == parent)
-			cvg_background_report(pending);
-	}
+	if ((pending = cvg_pending_detach(parent)) != NULL)
+		cvg_background_report(pending);
 	undo_detach(parent, partition);
+}
+
+/*
+ * ERROR if a peer would have to undo its unfinished DETACH for this one.  It need not for a
+ * concurrent DETACH of the same partition, which finishes its own.
+ */
+static void
+check_peers_can_detach(Oid parent, Oid partition, bool concurrent)
+{
+	const char *node = peer_that_cannot(CVG_CAN_FIND_PARTITIONS, parent);
+	const char *with_same = node != NULL ? peer_that_cannot(CVG_CAN_FIND_ATTACHED, partition) :
+		NULL;
+
+	refuse_for_peer(parent, !concurrent ? with_same : with_same == NULL ? node : NULL);
 }
 
 /* Before a statement that detaches a partition of a table, deal with one that is leaving it. */
@@ -166,6 +208,8 @@ before_detach(Oid parent, Oid partition, const AlterTableCmd *cmd)
 		if (cvg_command_is_received() && OidIsValid(leaving) &&
 			(leaving == partition || castNode(PartitionCmd, cmd->def)->concurrent))
 			undo_detach(parent, leaving);
+		else
+			check_peers_can_detach(parent, partition, castNode(PartitionCmd, cmd->def)->concurrent);
 	}
 	else if (leaving == partition)
 	{

@@ -96,6 +96,17 @@ cvg_leaving_partition(Oid relid)
 	return partition != NULL ? atooid(partition) : InvalidOid;
 }
 
+const CvgPendingCommand *
+cvg_pending_detach(Oid relid)
+{
+	foreach_ptr(CvgPendingCommand, pending, cvg_pending_all())
+	{
+		if (pending->detaches && pending->relid == relid)
+			return pending;
+	}
+	return NULL;
+}
+
 void
 cvg_check_none_leaving(Oid relid)
 {

@@ -24,7 +24,10 @@ extern AlterTableCmd *cvg_concurrent_detach(Node *stmt);
 /* Return the partition of a table that has begun to be detached concurrently, or InvalidOid. */
 extern Oid	cvg_leaving_partition(Oid relid);
 
-/* ERROR if a table has such a partition. */
+/* Return the pending command of another node that detaches a partition of a table, or NULL. */
+extern const CvgPendingCommand *cvg_pending_detach(Oid relid);
+
+/* ERROR if a table has a leaving partition. */
 extern void cvg_check_none_leaving(Oid relid);
 
 /* Is the statement of a kind that the background worker runs? */

@@ -46,6 +46,7 @@
 #include "schema/notes/object_names.h"
 #include "schema/notes/record.h"
 #include "schema/run/chosen_names.h"
+#include "schema/run/detach_check.h"
 #include "schema/run/missing_parents.h"
 #include "schema/run/rights.h"
 #include "schema/run/run_command.h"
@@ -160,13 +161,31 @@ execute_text(const char *text)
 	SPI_finish();
 }
 
+/* Execute a received DETACH CONCURRENTLY as a plain one, and add the constraint of the former. */
+static void
+execute_detach(const char *text, RawStmt *raw)
+{
+	Oid			partition = cvg_detached_by(raw->stmt);
+	List	   *conditions = cvg_detach_conditions(partition);
+	char	   *command;
+	int			nest;
+
+	execute_tree(text, raw);
+	nest = cvg_codec_enter();
+	if ((command = cvg_detach_check_command(partition, conditions)) != NULL)
+		execute_text(command);
+	cvg_codec_leave(nest);
+}
+
 void
 cvg_command_execute(const char *text, RawStmt *raw, bool changed)
 {
 	Assert(IsTransactionState());
 	CVG_SUSPEND(CVG_DDL_SENDING);
 	{
-		if (changed || cvg_command_is_concurrent(raw->stmt))
+		if (running.is_concurrent && IsA(raw->stmt, AlterTableStmt))
+			execute_detach(text, raw);
+		else if (changed || cvg_command_is_concurrent(raw->stmt))
 			execute_tree(text, raw);
 		else
 			execute_text(text);

@@ -47,6 +47,7 @@
 #include "node/sql/try_catch.h"
 #include "schema/notes/truncations.h"
 #include "schema/replicate/replicate.h"
+#include "schema/run/background.h"
 #include "schema/run/rights.h"
 #include "schema/send/older_servers.h"
 #include "schema/send/peer_objects.h"
@@ -118,7 +119,14 @@ static const struct
 		"SELECT NOT EXISTS (SELECT FROM pg_depend d JOIN pg_partitioned_table"
 		"   ON d.refclassid = 'pg_class'::regclass AND d.refobjid = partrelid"
 		" WHERE d.deptype = 'n' AND $2 IN (partrelid::regclass::text,"
-		"   (pg_identify_object(d.refclassid, d.refobjid, d.refobjsubid)).identity))"}
+		"   (pg_identify_object(d.refclassid, d.refobjid, d.refobjsubid)).identity))"},
+	/* these two return the parent of a leaving partition, or 0 */
+	[CVG_CAN_FIND_PARTITIONS] = {"ability to find partitions",
+		"SELECT coalesce(max(inhparent), 0) FROM pg_inherits"
+		" WHERE inhparent = to_regclass($2) AND inhdetachpending"},
+	[CVG_CAN_FIND_ATTACHED] = {"ability to find attached",
+		"SELECT coalesce(max(inhparent), 0) FROM pg_inherits"
+		" WHERE inhrelid = to_regclass($2) AND inhdetachpending"}
 };
 
 /* ----------------------------------------------------------------
@@ -147,6 +155,15 @@ has_unreplicated_rows(Oid relid)
 		cvg_has_rows(relid, cvg_has_state_column(relid) ? CVG_STATE_COLUMN " IS NULL" : "true");
 }
 
+/* Has a table a leaving partition, and no command of another node that is about to detach it? */
+static bool
+has_own_detach(Oid parent)
+{
+	/* in this order, since that command may end at any time */
+	return OidIsValid(parent) && cvg_pending_detach(parent) == NULL &&
+		OidIsValid(cvg_leaving_partition(parent));
+}
+
 /*
  * Answer whether a role has an ability for the named object.  granted_by is the id of a command
  * that we must have seen to know that, or "".
@@ -164,6 +181,8 @@ find_ability(CvgAbility ability, Oid role, const char *name, const char *granted
 		return STATUS_UNKNOWN;
 	if (ability == CVG_CAN_FIND_EMPTY)
 		return has_unreplicated_rows(atooid(can)) ? STATUS_MISSING : STATUS_FOUND;
+	if (ability == CVG_CAN_FIND_PARTITIONS || ability == CVG_CAN_FIND_ATTACHED)
+		return has_own_detach(atooid(can)) ? STATUS_MISSING : STATUS_FOUND;
 	return can[0] == 't' ? STATUS_FOUND : STATUS_MISSING;
 }
 

@@ -24,7 +24,9 @@ typedef enum CvgAbility
 	CVG_CAN_FIND_EMPTY,			/* the table has no unreplicated rows there */
 	CVG_CAN_FIND_UNSUBSCRIBED,	/* no subscription writes to the table there */
 	CVG_CAN_FIND_UNCAPTURED,	/* nor one whose rows are passed on */
-	CVG_CAN_DROP_FROM_ROUTER	/* nothing depends on this router, or this column of one */
+	CVG_CAN_DROP_FROM_ROUTER,	/* nothing depends on this router, or this column of one */
+	CVG_CAN_FIND_PARTITIONS,	/* no partition of the table has an unfinished DETACH there */
+	CVG_CAN_FIND_ATTACHED		/* this partition has none */
 } CvgAbility;
 
 /* An object of this node, and what the peers say about it.  Peers are given by name, or NULL. */

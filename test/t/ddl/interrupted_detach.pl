@@ -37,6 +37,17 @@ sub pending
 
 sub detached_ok { my ($s, $what, @more) = @_; return $s->ends_ok($what, tables => 'T T_1', @more) }
 
+# Runs statements on b while a cannot be asked.
+sub run_without_a
+{
+	my ($s, @texts) = @_;
+	Interruptions::end_sessions();
+	$a->server->stop;
+	$s->run($b, @texts);
+	$a->start;
+	return $a->wait_ready;
+}
+
 # A name, what is done, and the tables that are left.
 my @ends = (
 	[ 'finalized', sub { $_[0]->run($a, $finalize) }, 'T T_1' ],
@@ -75,7 +86,7 @@ my @ends = (
 		'T'
 	],
 	[ 'detached concurrently on another node', sub { $_[0]->run($b, $detach) }, 'T T_1' ],
-	[ 'detached on another node', sub { $_[0]->run($b, $plain) }, 'T T_1' ],
+	[ 'detached on another node', sub { run_without_a($_[0], $plain) }, 'T T_1' ],
 	[ 'dropped', sub { $_[0]->run($a, 'DROP TABLE T_1'); $_[0]->forget_low_ids }, 'T' ],
 	[
 		'dropped on another node',
@@ -159,6 +170,21 @@ $a->as_owner->fails_ok(
 $a->as_owner->fails_ok($s->text(q{SELECT converge.replicate('T_1')}),
 	'42809', qr/on its own/, 'it is not yet a table of its own');
 $s->run($a, 'CREATE TABLE T_3 PARTITION OF T FOR VALUES FROM (2000) TO (3000)');
+
+# to run these, a would have to wait for the report, and so would all changes after them
+$s->block($a, 'pg_am IN ACCESS SHARE');
+$b->as_owner->fails_ok(
+	$s->text($_), '55000',
+	qr/incomplete detach on node "a".*HINT: .*FINALIZE/s,
+	"another node refuses it too: $_")
+  for 'ALTER TABLE T ADD w int', 'CREATE INDEX ON T (v, id)',
+  'CREATE TABLE T_rest PARTITION OF T DEFAULT', $plain,
+  'ALTER TABLE T DETACH PARTITION T_2 CONCURRENTLY';
+$s->run($b, 'ALTER TABLE T ALTER v SET (n_distinct = 5)');
+$s->write($b, 'T');
+$g->sync;
+is($a->sql("SELECT converge.ready(), ($is_pending)"), 't|t', 'a goes on beside a long report');
+$s->release;
 $s->run(
 	$b,
 	'CREATE TABLE T_4 PARTITION OF T FOR VALUES FROM (3000) TO (4000)',
@@ -179,7 +205,7 @@ for my $form (sort keys %forms)
 		'ALTER TABLE T DETACH PARTITION T_3 CONCURRENTLY')
 	{
 		$s = pending(form => $form);
-		$s->run($b, 'CREATE TABLE T_3 PARTITION OF T FOR VALUES FROM (2000) TO (3000)',
+		run_without_a($s, 'CREATE TABLE T_3 PARTITION OF T FOR VALUES FROM (2000) TO (3000)',
 			$command, 'DROP TABLE T_3');
 		$s->settle;
 		is($a->sql($is_pending), 'f', "$form: another node's command undoes it: $command");
@@ -271,7 +297,11 @@ $s->run($a, $finalize);
 $s->write($a, 'T_1');
 cut_log($a);
 $g->resume;
-detached_ok($s, 'the others learn of FINALIZE by a resync', alike => 0);
+detached_ok($s, 'the others learn of FINALIZE by a resync');
+
+$s = Interruptions->new($g, partitioned => 1);
+$s->run($a, "SELECT converge.execute_ddl('$detach')");
+detached_ok($s, 'execute_ddl() ignores CONCURRENTLY on all nodes');
 
 # Returns the function that waits until b has put off a copy of its rows.
 sub expect_delay
@@ -293,7 +323,7 @@ $s->interrupt(
 	meanwhile => sub { my $await = expect_delay(); $c->resume('b'); $await->() });
 $c->wait_for(resync_of('b', 'state'), 'done');
 $g->resume;
-detached_ok($s, 'a node resyncs from one that is running the command', alike => 0);
+detached_ok($s, 'a node resyncs from one that is running the command');
 
 # Lets a new node begin to join through a member, and returns the function that waits for the end.
 sub join_through
