@@ -14,6 +14,7 @@
 
 #include "group/setup/setup.h"
 #include "init.h"
+#include "leader/leader.h"
 #include "node/catalog/change_quarantine.h"
 #include "node/guc.h"
 #include "node/peer/inbound.h"
@@ -83,6 +84,7 @@ _PG_init(void)
 	cvg_token_init();
 	cvg_absence_define();
 	cvg_clients_define();
+	cvg_leader_define();
 	cvg_join_options_define();
 	cvg_guc_init();
 	cvg_user_settings_init();
@@ -105,6 +107,7 @@ _PG_init(void)
 	cvg_ids_init();
 	cvg_note_handlers_init();
 	cvg_db_settings_init();
+	cvg_leader_init();
 	cvg_shards_init();
 	cvg_launcher_register();
 }

@@ -81,6 +81,8 @@ static const CvgFinishStep before_commit[] = {
 	{cvg_state_watch_before_commit, CVG_ON_ROWS},
 	/* refuses an entry that would reach no other node */
 	{cvg_removal_before_commit, CVG_ON_ROWS},
+	/* refuses the write of a session whose node no longer leads */
+	{cvg_leader_before_commit, CVG_ON_LEADER},
 	/* takes a seq, and writes the entry to the log */
 	{cvg_xactlog_before_commit, CVG_ON_ROWS},
 	/* reports the session token to the client */
@@ -140,6 +142,8 @@ static const CvgEndStep at_end[] = {
 	{cvg_wake_workers_at_end, CVG_ON_PEERS},
 	/* notes whether the session still serves a peer */
 	{cvg_smart_stop_at_end, CVG_ON_PEERS},
+	/* lets a switchover go on, which then finds the entry */
+	{cvg_leader_at_end, CVG_ON_LEADER},
 
 	/* the others only reset the state of this process, in any order */
 	{cvg_descriptors_at_end, CVG_ON_ROWS},
@@ -200,6 +204,7 @@ static const CvgSubxactStep subxact[] = {
 
 /* Around a utility statement.  The first step sees it first, and sees its end last. */
 static const CvgUtilityStep utility_steps[] = {
+	cvg_leader_utility,					/* enforces converge.require_leader */
 	cvg_outdated_utility,				/* refuses DDL until ALTER EXTENSION UPDATE */
 	cvg_literals_utility,				/* gives literals in definitions fixed dots */
 	cvg_restore_utility,				/* skips or refuses statements of a dump */
@@ -298,6 +303,8 @@ static const CvgRelationStep plan_relation[] = {
  * first, and its end last.
  */
 static const CvgExecutorStep executor_start[] = {
+	/* enforces converge.require_leader */
+	{cvg_leader_executor_start, CVG_ON_LEADER},
 	/* enforces converge.require_membership, before the next step can refuse a write */
 	{cvg_clients_executor_start, CVG_ON_MEMBERSHIP},
 	/* picks up settings, early so that all see them */
@@ -373,6 +380,7 @@ static const object_access_hook_type object_access[] = {
 /* Instead of those, when an expression is about to call a function. */
 static const object_access_hook_type function_access[] = {
 	cvg_outdated_object_access,			/* refuses our functions until ALTER EXTENSION UPDATE */
+	cvg_leader_object_access,			/* keeps advisory locks and sequences to the leader */
 	cvg_branch_object_access,			/* refuses a branch's fast-path calls */
 	cvg_branch_users_object_access,		/* refuses what a branch's users may not call */
 	cvg_ids_object_access,				/* notices setval() */
@@ -388,6 +396,7 @@ static const needs_fmgr_hook_type watches_function[] = {
 	cvg_ids_watches_function,			/* only keeps it from being inlined */
 	cvg_held_statements_watches_function,	/* the same, if it reads a held table */
 	cvg_subscriber_watches_function,
+	cvg_leader_watches_function,
 	NULL
 };
 
@@ -396,6 +405,7 @@ static const fmgr_hook_type function_call[] = {
 	cvg_event_triggers_function_call,	/* skips users' event triggers where they must not fire */
 	cvg_owner_function_call,			/* runs users' code with its owner's rights */
 	cvg_subscriber_function_call,		/* has a subscription's worker wait instead of failing */
+	cvg_leader_function_call,			/* lets our functions work on a node that does not lead */
 	NULL
 };
 

@@ -35,6 +35,16 @@ extern void cvg_subscriber_fails(void);
 extern bool cvg_subscriber_watches_function(Oid function);
 extern void cvg_subscriber_function_call(FmgrHookEventType event, FmgrInfo *flinfo, Datum *private);
 
+/* in a session that asks for the leader */
+extern void cvg_leader_executor_start(CvgExecution *e);
+extern void cvg_leader_utility(CvgUtility *u);
+extern void cvg_leader_object_access(ObjectAccessType access, Oid classid, Oid function, int subid,
+									 void *arg);
+extern bool cvg_leader_watches_function(Oid function);
+extern void cvg_leader_function_call(FmgrHookEventType event, FmgrInfo *flinfo, Datum *private);
+extern void cvg_leader_before_commit(void);
+extern void cvg_leader_at_end(CvgXactEnd end);
+
 /* before a commit or PREPARE TRANSACTION */
 extern void cvg_clients_before_commit(void);
 extern void cvg_labels_before_commit(void);

@@ -21,6 +21,7 @@
 #include "node/backend/wait_event.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
+#include "node/shmem/lead.h"
 #include "node/shmem/manager_state.h"
 #include "node/sql/sql.h"
 #include "replication/session/vote_request.h"
@@ -54,16 +55,24 @@ list_votes_or_error(CvgDb *db)
  * ----------------------------------------------------------------
  */
 
+/* Is this the name of a lease that serves the leader, and not the users? */
+static bool
+is_reserved(const char *name)
+{
+	return strncmp(name, CVG_LEADER_LEASE, strlen(CVG_LEADER_LEASE)) == 0;
+}
+
 /* Return the first argument of the SQL function as the name of a lease; ERROR if it is invalid. */
 static char *
 lease_name_argument(FunctionCallInfo fcinfo)
 {
 	char	   *name = text_to_cstring(PG_GETARG_TEXT_PP(0));
 
-	if (name[0] == '\0' || strlen(name) > CVG_MAX_REPLICA_ID)
+	if (name[0] == '\0' || strlen(name) > CVG_MAX_REPLICA_ID || is_reserved(name))
 		ereport(ERROR,
 				(errcode(ERRCODE_INVALID_PARAMETER_VALUE),
 				 errmsg("invalid lease name: \"%s\"", name),
+				 is_reserved(name) ? errdetail("That name is reserved.") :
 				 errdetail("A lease name must be 1 to %d bytes long.", CVG_MAX_REPLICA_ID)));
 	return name;
 }
@@ -192,7 +201,7 @@ CVG_FUNCTION(leases)
 
 		/* "age" is how long ago a voter accepted the value; the name has a one-byte prefix */
 		if (cvg_lease_decode(item->agreed.value, &lease) != CVG_OK ||
-			cvg_lease_is_free(&lease, item->agreed.age, ""))
+			cvg_lease_is_free(&lease, item->agreed.age, "") || is_reserved(item->name + 1))
 			continue;
 		left.time = Max(lease.length - item->agreed.age, 0);
 		cvg_put_row(fcinfo, cvg_col_text(item->name + 1), cvg_col_text(lease.holder.node_name),

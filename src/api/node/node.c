@@ -14,6 +14,7 @@
 #include "core/log/wire.h"
 #include "funcapi.h"
 #include "group/majority/listing.h"
+#include "leader/leader.h"
 #include "node/backend/result_rows.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/inbound_roles.h"
@@ -270,6 +271,7 @@ remove_member(const char *name, bool by_force)
 	cvg_member_rows_lock();
 	cvg_member_expel(name, id_of_departed(db, name, by_force));
 	warn_of_loss(db, name);
+	cvg_lead_inherit(db, name);
 	wake_manager = true;
 	cvg_arm(CVG_ON_PEERS);
 }

@@ -59,8 +59,9 @@
 /*
  * The appointment that the reporter has applied (core/leader/appointment.h) takes two entries of
  * the horizon clock.  This id has its time; followed by the leader's name, it has its term.
+ * Neither is an echo or a remark, since no node has "~" in its name.
  */
-#define CVG_APPOINTMENT_ID	"~!"
+#define CVG_APPOINTMENT_ID	"~l~~"
 
 /* Return the id of the remark about a node.  The buffer must have room for a replica id. */
 static inline CvgSlice

@@ -25,6 +25,7 @@
 #include "access/xlog.h"
 #include "catalog/namespace.h"
 #include "catalog/pg_database.h"
+#include "group/setup/clients.h"
 #include "group/setup/setup.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/copy_positions.h"
@@ -53,6 +54,9 @@ static bool is_newly_required = false;
 
 /* Have we turned on default_transaction_read_only? */
 static bool is_held_read_only = false;
+
+/* Is it to stay on, because the session asks for the leader? */
+static bool is_held_for_leader = false;
 
 /* The priority with which we have done so. */
 static GucSource hold_source = PGC_S_DEFAULT;
@@ -124,6 +128,8 @@ hold_read_only(bool hold)
 static void
 hold_session(void)
 {
+	if (!DefaultXactReadOnly && hold_source != PGC_S_DEFAULT)
+		hold_read_only(true);
 	while (!DefaultXactReadOnly && hold_source < PGC_S_CLIENT)
 	{
 		hold_source++;
@@ -136,8 +142,8 @@ hold_session(void)
  * The database may be a member by now, but to find out would take a snapshot too early.  If it is
  * none, a write ends the session.
  */
-static void
-release_block(void)
+void
+cvg_client_release_transaction(void)
 {
 	static TimestampTz released = 0;
 	TimestampTz start = GetCurrentTransactionStartTimestamp();
@@ -155,16 +161,33 @@ release_block(void)
 static void
 release_session(void)
 {
-	if (!is_held_read_only || IsInParallelMode() || (asks() && !may_use(cvg_db_state())))
+	if (!is_held_read_only || is_held_for_leader || IsInParallelMode() ||
+		(asks() && !may_use(cvg_db_state())))
 		return;
 	hold_read_only(false);
 	if (!IsTransactionBlock() && !RecoveryInProgress())
 		XactReadOnly = DefaultXactReadOnly;
 }
 
-/* Is a relation neither the server's, nor ours, nor temporary? */
-static bool
-is_of_application(Oid relid)
+void
+cvg_client_hold(bool hold)
+{
+	is_held_for_leader = hold;
+	if (hold)
+	{
+		cvg_arm_lastingly(CVG_ON_MEMBERSHIP);
+		hold_session();
+		return;
+	}
+	if (IsTransactionBlock())
+		cvg_client_release_transaction();
+	release_session();
+	if (!is_required && !is_held_read_only)
+		cvg_disarm(CVG_ON_MEMBERSHIP);
+}
+
+bool
+cvg_is_application_relation(Oid relid)
 {
 	Oid			schema = relid >= FirstNormalObjectId ? get_rel_namespace(relid) : InvalidOid;
 
@@ -177,7 +200,7 @@ uses_application_table(const PlannedStmt *plan)
 {
 	foreach_oid(relid, plan->relationOids)
 	{
-		if (is_of_application(relid))
+		if (cvg_is_application_relation(relid))
 			return true;
 	}
 	return false;
@@ -198,7 +221,7 @@ static void
 check_joined(Oid relid)
 {
 	Oid			login = GetSessionUserId();
-	char		kind = is_of_application(relid) ? get_rel_relkind(relid) : '\0';
+	char		kind = cvg_is_application_relation(relid) ? get_rel_relkind(relid) : '\0';
 
 	if ((kind == RELKIND_RELATION || kind == RELKIND_PARTITIONED_TABLE ||
 		 kind == RELKIND_MATVIEW) &&
@@ -237,7 +260,7 @@ cvg_clients_executor_start(CvgExecution *e)
 		cvg_db_settings_follow();
 		check_state(cvg_db_state());
 		if (IsTransactionBlock())
-			release_block();
+			cvg_client_release_transaction();
 		release_session();
 	}
 	cvg_executor_go_on(e);
@@ -254,7 +277,7 @@ cvg_clients_utility(CvgUtility *u)
 	if (IsA(stmt, CopyStmt) && ((CopyStmt *) stmt)->relation != NULL && is_joining())
 		check_joined(RangeVarGetRelid(((CopyStmt *) stmt)->relation, NoLock, true));
 	if (IsA(stmt, TransactionStmt) || (IsTransactionBlock() && !IsA(stmt, VariableShowStmt)))
-		release_block();
+		cvg_client_release_transaction();
 
 	/* reading the state may take a snapshot, which SET TRANSACTION and LOCK have to precede */
 	if (is_held_read_only && ActiveSnapshotSet())
@@ -307,9 +330,9 @@ cvg_removal_before_commit(void)
 						 "converge.detach_copy();")));
 }
 
-/* Do the "options" of a connection turn the setting on?  The server has not parsed them yet. */
+/* Do the "options" of a connection turn a setting on?  The server has not parsed them yet. */
 static bool
-options_ask(const char *options)
+options_ask(const char *options, const char *setting)
 {
 	char	  **words = palloc_array(char *, strlen(options) + 1);
 	int			n = 0;
@@ -326,7 +349,7 @@ options_ask(const char *options)
 		*value++ = '\0';
 		for (char *dash = strchr(words[i], '-'); dash != NULL; dash = strchr(dash, '-'))
 			*dash = '_';
-		if (pg_strcasecmp(words[i] + (has_switch ? 2 : 0), SETTING) == 0)
+		if (pg_strcasecmp(words[i] + (has_switch ? 2 : 0), setting) == 0)
 			(void) parse_bool(value, &on);
 	}
 	return on;
@@ -358,7 +381,8 @@ void
 cvg_clients_authenticated(const char *database, const char *options)
 {
 	if (options != NULL && MyBackendType == B_BACKEND &&
-		options_ask(options) && !database_exists(database))
+		(options_ask(options, SETTING) || options_ask(options, CVG_REQUIRE_LEADER)) &&
+		!database_exists(database))
 		ereport(FATAL,
 				(errcode(ERRCODE_CANNOT_CONNECT_NOW),
 				 errmsg("database \"%s\" does not exist", database),

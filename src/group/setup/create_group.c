@@ -42,6 +42,7 @@
 #include "node/catalog/schema_rules.h"
 #include "node/guc.h"
 #include "node/peer/worker_main.h"
+#include "node/shmem/lead.h"
 #include "node/sql/db_settings.h"
 #include "node/sql/share_range.h"
 #include "node/sql/sql.h"
@@ -649,6 +650,7 @@ open_group(const char *args, bool all_schemas)
 	cvg_restored_tombstones_adopt();
 	cvg_restored_guards_adopt();
 	cvg_restored_rules_adopt();
+	cvg_lead_calls->found(cvg_db());
 
 	/* last, because it locks the settings of all databases */
 	cvg_new_node_activate(&founding.node, all_schemas);
@@ -735,6 +737,7 @@ cvg_create_group(const char *args)
 	cvg_step_on_failure(NULL);
 
 	cvg_step_begin();
+	cvg_lead_calls->begin(cvg_db());
 	give_advice(tables);
 	report_group(schemas, all_schemas);
 	cvg_step_commit();

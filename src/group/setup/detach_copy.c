@@ -19,6 +19,7 @@
 #include "node/catalog/refusals.h"
 #include "node/catalog/roster.h"
 #include "node/guc.h"
+#include "node/shmem/lead.h"
 #include "node/shmem/manager_state.h"
 #include "node/shmem/member_slots.h"
 #include "node/sql/db_settings.h"
@@ -106,6 +107,9 @@ cvg_detach_copy(const char *args)
 	ForceSyncCommit();
 	cvg_step_commit();
 	await_manager_end();
+	cvg_step_begin();
+	cvg_lead_calls->drop();
+	cvg_step_commit();
 	ereport(NOTICE, (errmsg("this database is now an ordinary one, and replicates nothing")));
 }
 

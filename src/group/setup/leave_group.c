@@ -30,6 +30,7 @@
 #include "node/guc.h"
 #include "node/peer/peer_list.h"
 #include "node/shmem/latency_stats.h"
+#include "node/shmem/lead.h"
 #include "node/shmem/manager_state.h"
 #include "node/shmem/member_slots.h"
 #include "node/shmem/node_clocks.h"
@@ -304,6 +305,7 @@ cvg_leave_group(const char *args)
 
 	if (!has_left)
 	{
+		cvg_lead_calls->leave(db);
 		before_shmem_exit(cancel_leaving, (Datum) 0);
 		cvg_standing(db)->leaving = true;
 		hand_over(db, contacts, staying);

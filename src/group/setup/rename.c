@@ -4,7 +4,8 @@
  *	  Passing what a member has under its name on to its new name.
  *
  * To the others, a renamed node is a new member.  It tells them its address like any other, and
- * they link to it (group/members/membership_calls.c).
+ * they link to it (group/members/membership_calls.c).  If it was the leader, it appoints itself
+ * again (leader/upkeep.c).
  *
  * A copy of a member can be given a name in the same way.  It gets nothing, since the offset and
  * the address are still the original's.  A node that has left or was removed stays out under any
@@ -17,6 +18,7 @@
 #include "group/setup/rename.h"
 #include "group/setup/setup.h"
 #include "node/catalog/node.h"
+#include "node/catalog/own_lead.h"
 #include "node/catalog/refusals.h"
 #include "node/catalog/roster.h"
 #include "node/guc.h"
@@ -61,6 +63,7 @@ pass_on(const CvgNodeRow *former)
 	cvg_own_state_write(cvg_node_name, state);
 	cvg_roster_note_listed(former->node_name);
 	cvg_own_numbers_rename(former->node_name);
+	cvg_former_name_write(former->node_name);
 
 	/* have the receivers tell our address as soon as they are connected */
 	cvg_figures(cvg_db_find(MyDatabaseId))->facts_wanted_at = GetCurrentTimestamp();

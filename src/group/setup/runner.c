@@ -24,6 +24,7 @@
 #include "libpq/pqformat.h"
 #include "libpq/pqmq.h"
 #include "node/peer/worker_main.h"
+#include "node/shmem/lead.h"
 #include "node/sql/db_settings.h"
 #include "node/sql/release_snapshot.h"
 #include "node/sql/share_range.h"
@@ -71,11 +72,11 @@ in_transaction_block(void)
 }
 
 /*
- * Return the arguments of a call as a JSON object of their text forms, without the nulls.  The
- * session's converge.id_share_range is added, because the worker would not see a SET.
+ * Return the task and the arguments of a call as a JSON object of their text forms, without the
+ * nulls.  The session's converge.id_share_range is added, because the worker would not see a SET.
  */
 static char *
-arguments_as_json(FunctionCallInfo fcinfo)
+arguments_as_json(FunctionCallInfo fcinfo, CvgGroupTask task)
 {
 	HeapTuple	proc = SearchSysCacheCopy1(PROCOID, ObjectIdGetDatum(fcinfo->flinfo->fn_oid));
 	Oid		   *types;
@@ -85,7 +86,7 @@ arguments_as_json(FunctionCallInfo fcinfo)
 	StringInfoData json;
 
 	initStringInfo(&json);
-	appendStringInfoString(&json, "\"id_share_range\":");
+	appendStringInfo(&json, "\"task\":%d,\"id_share_range\":", task);
 	escape_json(&json, cvg_latest_setting(CVG_SHARE_RANGE_SETTING));
 	for (int i = 0; i < n; i++)
 	{
@@ -103,21 +104,18 @@ arguments_as_json(FunctionCallInfo fcinfo)
 
 /* Create the shared memory segment with the queue and the task, and start the worker. */
 static void
-start_worker(Run *run, CvgGroupTask task, const char *args)
+start_worker(Run *run, const char *entry_point, const char *args)
 {
 	BackgroundWorker worker;
 	dsm_handle	handle;
 	shm_mq	   *queue;
-	CvgTaskOrder *order;
 
-	run->segment = dsm_create(CVG_TASK_QUEUE_SIZE + sizeof(CvgTaskOrder) + strlen(args) + 1, 0);
+	run->segment = dsm_create(CVG_TASK_QUEUE_SIZE + strlen(args) + 1, 0);
 	queue = shm_mq_create(dsm_segment_address(run->segment), CVG_TASK_QUEUE_SIZE);
-	order = (CvgTaskOrder *) ((char *) queue + CVG_TASK_QUEUE_SIZE);
-	order->task = task;
-	memcpy((char *) order + offsetof(CvgTaskOrder, args), args, strlen(args) + 1);
+	memcpy((char *) queue + CVG_TASK_QUEUE_SIZE, args, strlen(args) + 1);
 	shm_mq_set_receiver(queue, MyProc);
 
-	cvg_worker_init(&worker, "cvg_group_main", "setup", run->function, MyDatabaseId);
+	cvg_worker_init(&worker, entry_point, "setup", run->function, MyDatabaseId);
 	worker.bgw_notify_pid = MyProcPid;
 	handle = dsm_segment_handle(run->segment);
 	memcpy(worker.bgw_extra, &handle, sizeof(handle));
@@ -217,33 +215,37 @@ relay_messages(Run *run, FunctionCallInfo fcinfo, bool *done)
 	}
 }
 
-void
-cvg_group_run(FunctionCallInfo fcinfo, CvgGroupTask task)
+/* Stop sparing this session, and cancel the worker.  "arg" is the Run. */
+static void
+abandon_run(int code, Datum arg)
+{
+	cancel_worker(code, arg);
+	cvg_lead_calls->spare(false);
+}
+
+/* Have a worker carry out a call, and raise its error.  Only our own callers may be in a block. */
+static void
+run_call(FunctionCallInfo fcinfo, const char *entry_point, const char *args, bool may_be_in_block)
 {
 	Run			run = {get_func_name(fcinfo->flinfo->fn_oid)};
 	ErrorData  *volatile error = NULL;
 	bool		done = false;
 
 	Assert(IsTransactionState());
-	cvg_require_preload();
-	if (!superuser())
-		ereport(ERROR,
-				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
-				 errmsg("must be superuser to call converge.%s()", run.function)));
 	PreventCommandDuringRecovery(psprintf("converge.%s()", run.function));
-
-	/* join() may run in a block; it starts a worker only if its transaction has written nothing */
-	if (task != CVG_TASK_ID_SHARE && in_transaction_block())
+	if (!may_be_in_block && in_transaction_block())
 		ereport(ERROR,
 				(errcode(ERRCODE_ACTIVE_SQL_TRANSACTION),
 				 errmsg("converge.%s() cannot run inside a transaction block", run.function),
 				 errhint("Call it in a separate statement, with autocommit on.")));
-	start_worker(&run, task, arguments_as_json(fcinfo));
-	PG_ENSURE_ERROR_CLEANUP(cancel_worker, PointerGetDatum(&run));
+	start_worker(&run, entry_point, args);
+	cvg_lead_calls->spare(true);
+	PG_ENSURE_ERROR_CLEANUP(abandon_run, PointerGetDatum(&run));
 	{
 		error = relay_messages(&run, fcinfo, &done);
 	}
-	PG_END_ENSURE_ERROR_CLEANUP(cancel_worker, PointerGetDatum(&run));
+	PG_END_ENSURE_ERROR_CLEANUP(abandon_run, PointerGetDatum(&run));
+	cvg_lead_calls->spare(false);
 	dsm_detach(run.segment);
 	(void) WaitForBackgroundWorkerShutdown(run.worker);
 
@@ -258,4 +260,25 @@ cvg_group_run(FunctionCallInfo fcinfo, CvgGroupTask task)
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
 				 errmsg("background worker of converge.%s() exited unexpectedly", run.function),
 				 errhint("See the server log, and call the function again.")));
+}
+
+void
+cvg_group_run(FunctionCallInfo fcinfo, CvgGroupTask task)
+{
+	cvg_require_preload();
+	if (!superuser())
+		ereport(ERROR,
+				(errcode(ERRCODE_INSUFFICIENT_PRIVILEGE),
+				 errmsg("must be superuser to call converge.%s()",
+						get_func_name(fcinfo->flinfo->fn_oid))));
+
+	/* join() starts a worker only if its transaction has written nothing */
+	run_call(fcinfo, "cvg_group_main", arguments_as_json(fcinfo, task), task == CVG_TASK_ID_SHARE);
+}
+
+void
+cvg_task_run(FunctionCallInfo fcinfo, const char *entry_point, const char *args, bool is_of_peer)
+{
+	cvg_require_preload();
+	run_call(fcinfo, entry_point, args, is_of_peer);
 }

@@ -46,7 +46,17 @@ typedef enum CvgGroupTask
  */
 extern void cvg_group_run(FunctionCallInfo fcinfo, CvgGroupTask task);
 
+/*
+ * Do the same for another task, without asking for a superuser.  The named entry point has to call
+ * cvg_task_serve().  A peer's call may be in a transaction block, which a pooler needs.
+ */
+extern void cvg_task_run(FunctionCallInfo fcinfo, const char *entry_point, const char *args,
+						 bool is_of_peer);
+
 /* ---- task_worker.c ---- */
+
+/* As the worker of a session: connect, call task(args) outside a transaction, and exit. */
+extern void cvg_task_serve(Oid dboid, void (*task) (const char *args));
 
 /* The entry point of the worker.  The argument is the OID of the database. */
 extern PGDLLEXPORT void cvg_group_main(Datum arg);

@@ -10,16 +10,8 @@
 
 #include "node/compat.h"
 
-#include "group/setup/setup.h"
-
+/* The shared segment has the message queue, and then the arguments of the call as a JSON object. */
 #define CVG_TASK_QUEUE_SIZE 16384
 #define CVG_TASK_DONE		'Z'		/* the worker's last message */
-
-/* The task for the worker.  In the shared segment it follows the message queue. */
-typedef struct CvgTaskOrder
-{
-	CvgGroupTask task;
-	char		args[FLEXIBLE_ARRAY_MEMBER];	/* the arguments of the call, as a JSON object */
-} CvgTaskOrder;
 
 #endif							/* CVG_SETUP_TASK_ORDER_H */

@@ -11,11 +11,13 @@
  */
 #include "node/compat.h"
 
+#include "group/setup/setup.h"
 #include "group/setup/task_order.h"
 #include "libpq/pqformat.h"
 #include "libpq/pqmq.h"
 #include "mb/pg_wchar.h"
 #include "miscadmin.h"
+#include "node/backend/json_fields.h"
 #include "node/catalog/node.h"
 #include "node/peer/worker_main.h"
 #include "node/sql/try_catch.h"
@@ -40,9 +42,9 @@ cvg_exclude_other_tasks(void)
 	cvg_step_commit();
 }
 
-/* Carry out the task, and tell the calling session that it is done. */
+/* Carry out the task that the arguments name. */
 static void
-run_task(const CvgTaskOrder *order)
+run_task(const char *args)
 {
 	static void (*const tasks[]) (const char *) = {
 		[CVG_TASK_CREATE] = cvg_create_group,
@@ -55,12 +57,17 @@ run_task(const CvgTaskOrder *order)
 
 	Assert(!IsTransactionOrTransactionBlock());
 	cvg_exclude_other_tasks();
-	tasks[order->task] (order->args);
-	pq_putemptymessage(CVG_TASK_DONE);
+	tasks[atoi(cvg_json_get(args, "task"))] (args);
 }
 
 void
 cvg_group_main(Datum arg)
+{
+	cvg_task_serve(DatumGetObjectId(arg), run_task);
+}
+
+void
+cvg_task_serve(Oid dboid, void (*task) (const char *args))
 {
 	dsm_handle	handle;
 	dsm_segment *segment;
@@ -73,14 +80,15 @@ cvg_group_main(Datum arg)
 	queue = dsm_segment_address(segment);
 	shm_mq_set_sender(queue, MyProc);
 	pq_redirect_to_shm_mq(segment, shm_mq_attach(queue, segment, NULL));
-	cvg_worker_start(DatumGetObjectId(arg));
+	cvg_worker_start(dboid);
 	cvg_worker_session(false);
 	cvg_worker_set("client_encoding", GetDatabaseEncodingName());
 	cvg_worker_set("client_min_messages", "notice");
 	cvg_worker_set("converge.replicate_ddl", "off");
 	PG_TRY();
 	{
-		run_task((const CvgTaskOrder *) ((char *) queue + CVG_TASK_QUEUE_SIZE));
+		task((char *) queue + CVG_TASK_QUEUE_SIZE);
+		pq_putemptymessage(CVG_TASK_DONE);
 	}
 	PG_CATCH();
 	{

@@ -706,13 +706,18 @@ static Task tasks[] = {
 	{"let this node write again", cvg_own_past_tend, 5000},
 	{"move the rights of bounded counters", cvg_rights_tend, 500},
 	{NULL},						/* see cvg_janitor_add() */
+	{NULL},
 };
 
 void
 cvg_janitor_add(const char *what, void (*run) (CvgDb *db))
 {
-	Assert(tasks[lengthof(tasks) - 1].run == NULL);
-	tasks[lengthof(tasks) - 1] = (Task) {what, run, 0};
+	Task	   *task = tasks;
+
+	while (task->run != NULL)
+		task++;
+	Assert(task < tasks + lengthof(tasks));
+	*task = (Task) {what, run, 0};
 }
 
 /*

@@ -23,7 +23,7 @@
 extern void cvg_janitor_run(CvgDb *db);
 
 /*
- * Add the periodic task of a higher folder, to be run in each turn; there is room for one.  "what"
+ * Add the periodic task of a higher folder, to be run in each turn; there is room for two.  "what"
  * completes the message "could not ...".  Call from _PG_init().
  */
 extern void cvg_janitor_add(const char *what, void (*run) (CvgDb *db));

@@ -33,11 +33,12 @@ typedef enum CvgConcern
 	CVG_ON_SETTINGS = 1 << 7,	/* the settings of the database may have changed */
 	CVG_ON_LEVELS = 1 << 8,		/* the session has asked for consistency */
 	CVG_ON_MEMBERSHIP = 1 << 9, /* the session has asked for a member */
+	CVG_ON_LEADER = 1 << 10,	/* or for the leader */
 
 	/* these follow from a statement's plan */
-	CVG_ON_WRITE = 1 << 10,
-	CVG_ON_NO_TABLE = 1 << 11,
-	CVG_ALWAYS = 1 << 12
+	CVG_ON_WRITE = 1 << 11,
+	CVG_ON_NO_TABLE = 1 << 12,
+	CVG_ALWAYS = 1 << 13
 } CvgConcern;
 
 #define CVG_ALL_CONCERNS	(~0)

@@ -34,6 +34,7 @@ cvg_wait_event(CvgWaitEvent event)
 		[CVG_WAIT_RELAY] = "ConvergeRelay",
 		[CVG_WAIT_MIGRATION] = "ConvergeMigration",
 		[CVG_WAIT_STANDBY] = "ConvergeStandby",
+		[CVG_WAIT_LEADER] = "ConvergeLeader",
 	};
 	static uint32 numbers[CVG_NUM_WAIT_EVENTS];
 

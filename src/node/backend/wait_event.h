@@ -32,6 +32,7 @@ typedef enum CvgWaitEvent
 	CVG_WAIT_RELAY,				/* on the connection of a node that only dials out */
 	CVG_WAIT_MIGRATION,			/* for the turn to migrate, or for a migration of another node */
 	CVG_WAIT_STANDBY,			/* until the standby has what is to be sent to a branch */
+	CVG_WAIT_LEADER,			/* for a switchover, or for one of its steps */
 	CVG_NUM_WAIT_EVENTS
 } CvgWaitEvent;
 

@@ -41,8 +41,8 @@ static const char *const calls[] = {
 	" check_schema check_text choices create_group ddl_drop ddl_end ddl_start ddl_subscription"
 	" detach_copy digest discard_after duplicate_nodes end_quarantined explain_conflict"
 	" form_group grant_peer guard_shard id_share_range invalidate is_shard_host join"
-	" join_group join_through label_children label_row last_write leave_group load_state"
-	" make_local move_state new_row_id next_id"
+	" is_leader join_group join_through label_children label_row last_write leader leave_group"
+	" load_state make_local move_state new_row_id next_id"
 	" node_info node_state nodes_away nodes_with notice_arrived obstacles only_at orphans"
 	" own_sequences owner_search_path owners partition_end partition_start peer_pause"
 	" peer_resume quarantine_stuck ready record_shard_change refuse_copy_write relation_in"
@@ -55,7 +55,7 @@ static const char *const calls[] = {
 	" uuid7 voters wait_for_sync written_detached ",
 	[PROTOCOL] =
 	" again beside commands_from copy_rest copy_start copy_tables digests facts fetch follow"
-	" has_objects hello holds log_bounds membership missing_rows own_schema pull relay"
+	" has_objects hello holds lead log_bounds membership missing_rows own_schema pull relay"
 	" snapshot stream transfer versions vote wants_relay ",
 	[WRITES] =
 	" count_once reset resolve route_insert store_put ",
@@ -67,7 +67,8 @@ static const char *const calls[] = {
 	" set_copies set_strategy set_table_options unique_everywhere unique_here ",
 	[GOVERNS] =
 	" add_branch execute_ddl expel_peer forget_peer recover_from recovery_plan"
-	" reinitialize_branches set_branch_access set_id_share_range set_schema_access set_voters ",
+	" reinitialize_branches set_branch_access set_id_share_range set_leader"
+	" set_schema_access set_voters ",
 	[COMPARES] =
 	" compare refill repair row_on_nodes ",
 	[UNSUPPORTED] =

@@ -20,3 +20,6 @@
 
 /* converge.holds() answers CVG_ASK_BARRIERS */
 CVG_CAPABILITY(CVG_CAP_ASK_BARRIERS, 2, 1)
+
+/* the note "leader", converge.lead() and converge.own_lead */
+CVG_CAPABILITY(CVG_CAP_LEADER, 2, 1)

@@ -39,6 +39,8 @@ typedef struct CvgLead
 	int64		served_at;		/* when the leader was last appointed or known to serve, by
 								 * cvg_boot_clock() */
 	Latch	   *keeper;			/* of the worker that looks after the lease, or NULL */
+	int64		keeper_started_at;	/* by cvg_boot_clock() */
+	int			noted_alone;	/* what converge.own_lead says: 1 or -1; 0 if that is unknown */
 } CvgLead;
 
 extern CvgDbArea cvg_lead_area;
@@ -125,7 +127,7 @@ typedef struct CvgLeadCalls
 	/* Make this node the leader of its new group, in the transaction that opens that. */
 	void		(*found) (CvgDb *db);
 
-	/* After that transaction has committed, and outside any: begin to serve. */
+	/* In the next transaction: begin to serve. */
 	void		(*begin) (CvgDb *db);
 
 	/* Outside a transaction: hand the lead to another node, if this one has it. */

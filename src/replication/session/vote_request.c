@@ -190,6 +190,23 @@ cvg_question(CvgDb *db, CvgQuestion *question)
 	PG_END_ENSURE_ERROR_CLEANUP(withdraw_question, PointerGetDatum(slot));
 }
 
+bool
+cvg_question_post(CvgDb *db, CvgQuestion *question)
+{
+	CvgMajority *m = &cvg_shared->majority;
+	bool		is_open = false;
+
+	LWLockAcquire(&m->lock, LW_SHARED);
+	for (const CvgQuestion *q = m->questions; q < m->questions + CVG_MAX_QUESTIONS; q++)
+		is_open |= q->state != CVG_QUESTION_FREE && q->dboid == MyDatabaseId &&
+			strcmp(q->name, question->name) == 0;
+	LWLockRelease(&m->lock);
+	question->unattended = true;
+	is_open = is_open || put_question(question) == NULL;
+	(void) wake_asker(db);
+	return !is_open;
+}
+
 void
 cvg_repair_voters(CvgDb *db)
 {

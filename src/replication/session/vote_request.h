@@ -23,6 +23,12 @@
  */
 extern void cvg_question(CvgDb *db, CvgQuestion *question);
 
+/*
+ * Hand a question about a lease to the asker, and do not wait.  Returns false, and does nothing, if
+ * one about that lease is still open.
+ */
+extern bool cvg_question_post(CvgDb *db, CvgQuestion *question);
+
 /* Start repairing this node's state as a voter, in the background.  Never raises an error. */
 extern void cvg_repair_voters(CvgDb *db);
 

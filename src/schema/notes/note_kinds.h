@@ -39,6 +39,7 @@ typedef enum CvgNoteKind
 	CVG_NOTE_NAMED_ORDER,		/* group/members/give_orders.c */
 	CVG_NOTE_SCHEMA_RULE,		/* schema_notes.c */
 	CVG_NOTE_TRUNCATION,		/* truncations.c */
+	CVG_NOTE_LEADER,			/* leader/appointments.c */
 	CVG_NUM_NOTE_KINDS
 } CvgNoteKind;
 
@@ -48,6 +49,19 @@ typedef enum CvgNoteKind
 /* That for CVG_NOTE_ERASURE, and the one under which 0.8.0 has stored it. */
 #define CVG_ERASURE_NOTE		"row_erasure"
 #define CVG_OLD_ERASURE_NOTE	"erasure"
+
+/* That for CVG_NOTE_LEADER. */
+#define CVG_LEADER_NOTE			"leader"
+
+/* This node leads from now on.  The fields are those of a CvgAppointment. */
+typedef struct CvgLeaderNote
+{
+	const char *node;
+	int64		term;
+	CvgStamp	at;
+	bool		failover;
+	int64		lease;
+} CvgLeaderNote;
 
 /* How far old commands that have left nothing behind ("void steps") can be deleted. */
 typedef struct CvgForgettingNote
@@ -261,6 +275,7 @@ typedef struct CvgNote
 		CvgOpeningNote opening;
 		CvgSecretNote secret;
 		CvgRuleNote schema_rule;
+		CvgLeaderNote leader;
 	};
 } CvgNote;
 

@@ -124,6 +124,9 @@ static const NoteFormat formats[CVG_NUM_NOTE_KINDS] = {
 	[CVG_NOTE_TRUNCATION] = {"truncation", {
 		FIELD(truncation, at, INTEGER), FIELD(truncation, had, STRING),
 		FIELD(truncation, leaf_schema, STRING), FIELD(truncation, leaf, STRING)}},
+	[CVG_NOTE_LEADER] = {CVG_LEADER_NOTE, {
+		FIELD(leader, node, STRING), FIELD(leader, term, INTEGER), FIELD(leader, at, INTEGER),
+		FIELD(leader, failover, BOOLEAN), FIELD(leader, lease, INTEGER)}},
 };
 
 /* The fields that notes of all kinds have. */

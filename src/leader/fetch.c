@@ -1,0 +1,102 @@
+/*-------------------------------------------------------------------------
+ *
+ * fetch.c
+ *	  Waiting for all that the reachable members have, before this node appoints itself.
+ *
+ * The old leader may have sent its last commits to one member only.  So we ask all members how far
+ * they are, and apply that much.  A member that has missed its last heartbeat is not waited for.
+ * leader.h describes the exported functions.
+ *
+ *-------------------------------------------------------------------------
+ */
+#include "node/compat.h"
+
+#include "core/base/backoff.h"
+#include "leader/leader.h"
+#include "node/guc.h"
+#include "node/shmem/origin_slots.h"
+#include "node/shmem/report_requests.h"
+#include "utils/timestamp.h"
+
+#define LATE_MS			500		/* by which a heartbeat may be late */
+#define ANSWER_MS		1000	/* how long we wait for the members' answers */
+#define STALL_MS		3000	/* and for the next of their entries */
+#define LOOK_MS			2
+
+struct CvgFetch
+{
+	CvgPoll		poll;
+	TimestampTz asked_at;
+	bool		has_target;
+	int64		target[CVG_MAX_ORIGINS];	/* indexed like the origin slots */
+	int64		missing;		/* entries up to the target, at the last look */
+	int64		advanced_at;	/* by cvg_boot_clock() */
+};
+
+CvgFetch *
+cvg_fetch_begin(CvgDb *db)
+{
+	CvgFetch   *fetch = palloc0_object(CvgFetch);
+
+	fetch->asked_at = GetCurrentTimestamp();
+	fetch->advanced_at = cvg_boot_clock();
+	fetch->poll = cvg_ask(db);
+	return fetch;
+}
+
+/* Set the target, if the members have answered or had their time.  The caller holds CvgDb.lock. */
+static void
+find_target(CvgDb *db, CvgFetch *fetch)
+{
+	bool		all = true;
+
+	cvg_foreach_member(m, db)
+	{
+		if (!cvg_member_counts(m))
+			continue;
+		if (!cvg_poll_answered(fetch->poll, &m->heard))
+		{
+			all &= m->received_at <
+				TimestampTzPlusMilliseconds(fetch->asked_at, -cvg_heartbeat_interval_ms - LATE_MS);
+			continue;
+		}
+		all &= !m->lacks_origins;
+		for (int i = 0; i < cvg_db_origins(db)->n; i++)
+			fetch->target[i] = Max(fetch->target[i], m->progress[i]);
+	}
+	fetch->has_target = all || cvg_has_passed(fetch->advanced_at, cvg_boot_clock(), ANSWER_MS);
+}
+
+bool
+cvg_fetch_is_over(CvgDb *db, CvgFetch *fetch)
+{
+	int64		missing = 0;
+
+	LWLockAcquire(&db->lock, LW_SHARED);
+	if (!fetch->has_target)
+		find_target(db, fetch);
+	for (int i = 0; i < cvg_db_origins(db)->n; i++)
+	{
+		const CvgOriginSlot *origin = &cvg_db_origins(db)->slots[i];
+
+		if (origin->id != db->origin)
+			missing += Max(fetch->target[i] - origin->seq, 0);
+	}
+	LWLockRelease(&db->lock);
+	if (!fetch->has_target)
+		return false;
+	if (missing != fetch->missing)
+		fetch->advanced_at = cvg_boot_clock();
+	fetch->missing = missing;
+	return missing == 0 || cvg_has_passed(fetch->advanced_at, cvg_boot_clock(), STALL_MS);
+}
+
+void
+cvg_fetch_await(CvgDb *db)
+{
+	CvgFetch   *fetch = cvg_fetch_begin(db);
+
+	while (!cvg_fetch_is_over(db, fetch))
+		(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_LEADER);
+	pfree(fetch);
+}
