@@ -93,6 +93,13 @@ cvg_truncation_obstacle(Oid leaf)
 	return NULL;
 }
 
+void
+cvg_truncation_give_up_if(const char *objection)
+{
+	if (objection != NULL)
+		ereport(ERROR, (errcode(ERRCODE_LOCK_NOT_AVAILABLE), errmsg_internal("%s", objection)));
+}
+
 char *
 cvg_truncation_layout(List *leaves)
 {

@@ -24,6 +24,9 @@ extern const char *cvg_truncation_obstacle(Oid leaf);
 /* Likewise, as far as its triggers go; and with_feeds, the publications and replication slots. */
 extern const char *cvg_truncation_listener(Oid leaf, bool with_feeds);
 
+/* ERROR with this objection unless it is NULL, to end an attempt and release what it has locked. */
+extern void cvg_truncation_give_up_if(const char *objection);
+
 /* Return a digest of the bounds of these tables (OIDs), and of the foreign keys that need them. */
 extern char *cvg_truncation_layout(List *leaves);
 

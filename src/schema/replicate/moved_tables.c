@@ -129,7 +129,7 @@ cvg_partition_becomes_table(Oid relid, Oid root, const CvgPartitionBounds *bound
 	copy_access(relid, root, has_past);
 	cvg_history_note(relation);
 	table_close(relation, NoLock);
-	cvg_create_triggers_like(tree, root);
+	cvg_create_own_triggers(tree, root);
 	if (cvg_label_sources_of(root) != NULL)
 		cvg_label_set_trigger(relid, cvg_label_arguments(cvg_label_sources_of(root)));
 	cvg_mark_former_partition(relid, CVG_TRIGGER_TRUNCATE);

@@ -183,14 +183,6 @@ create_triggers(List *tree, int form)
 	create_truncate_triggers(tree, TRIGGER_FIRES_ALWAYS);
 }
 
-void
-cvg_create_own_triggers(List *tree)
-{
-	foreach_oid(member, tree)
-		cvg_check_none_leaving(member);
-	create_triggers(tree, BY_DEFAULT);
-}
-
 /* Return the index in stamp_arguments for a table.  The oldest form counts as the default. */
 static int
 stamp_form(Oid relid)
@@ -205,11 +197,11 @@ stamp_form(Oid relid)
 }
 
 void
-cvg_create_triggers_like(List *tree, Oid model)
+cvg_create_own_triggers(List *tree, Oid model)
 {
 	foreach_oid(member, tree)
 		cvg_check_none_leaving(member);
-	create_triggers(tree, stamp_form(model));
+	create_triggers(tree, OidIsValid(model) ? stamp_form(model) : BY_DEFAULT);
 }
 
 void
@@ -284,7 +276,7 @@ CVG_FUNCTION(upgrade_triggers)
 	List	   *tree = lock_own_tree(PG_GETARG_OID(0));
 
 	if (capture_firing(linitial_oid(tree)) == TRIGGER_FIRES_ON_ORIGIN)
-		cvg_create_own_triggers(tree);
+		cvg_create_own_triggers(tree, InvalidOid);
 	PG_RETURN_VOID();
 }
 

@@ -29,12 +29,10 @@ extern void cvg_create_trigger(const char *command, Oid relid);
 extern void cvg_create_parsed_trigger(CreateTrigStmt *stmt, Oid relid);
 
 /*
- * Create or replace all our triggers on a replicated table and its partitions, in the default form.
+ * Create or replace all our triggers on a replicated table and its partitions.  They treat the rows
+ * of subscriptions as those of the replicated table "model" do, or if InvalidOid, as by default.
  */
-extern void cvg_create_own_triggers(List *tree);
-
-/* Likewise, but treat the rows of subscriptions as another replicated table does. */
-extern void cvg_create_triggers_like(List *tree, Oid model);
+extern void cvg_create_own_triggers(List *tree, Oid model);
 
 /*
  * Before a replicated table is attached to another: if it passes on the rows of a subscription,

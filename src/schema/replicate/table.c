@@ -304,7 +304,7 @@ enrol(Oid relid, List *tree, CvgRegistration *reg, CvgStateLocation location, co
 		cvg_adopt_rows(tree, peer);
 	else
 		capture_rows(tree, false);
-	cvg_create_own_triggers(tree);
+	cvg_create_own_triggers(tree, InvalidOid);
 }
 
 typedef struct Enrolment

@@ -117,13 +117,6 @@ scan_rows(Removal *removal, CvgRowFn fn)
  * ----------------------------------------------------------------
  */
 
-/* Give up the quick way, and with it the locks. */
-pg_noreturn static void
-give_up(const char *why)
-{
-	ereport(ERROR, (errcode(ERRCODE_LOCK_NOT_AVAILABLE), errmsg_internal("%s", why)));
-}
-
 /* Return a process that may have a late snapshot, or 0. */
 static pid_t
 find_late_snapshot(void)
@@ -186,11 +179,13 @@ note_if_late(CvgRel *rel, TupleTableSlot *slot, void *arg)
 
 	if (++job->nsearched % ROWS_PER_LOOK == 0 &&
 		cvg_has_passed(job->locked_at, GetCurrentTimestamp(), SEARCH_MS) && anybody_waits(job))
-		give_up("other sessions need the table while it is searched for newer rows");
+		cvg_truncation_give_up_if("other sessions need the table while it is searched for "
+								  "newer rows");
 	if (cvg_is_truncated(&removal->what.truncation, state))
 		return true;
 	if (state.len == 0 || ++job->nlate > MAX_LATE_ROWS)
-		give_up("the table has many newer rows, or rows that were never replicated");
+		cvg_truncation_give_up_if("the table has many newer rows, or rows that were never "
+								  "replicated");
 	cvg_key_of_row(rel, slot, state, &key);
 	old = MemoryContextSwitchTo(job->mcxt);
 	late = palloc_object(LateRow);
@@ -216,8 +211,9 @@ prepare_quick_way(void *arg)
 	while ((pid = find_late_snapshot()) != 0 || is_refreshed_from(job))
 	{
 		if (cvg_has_passed(began, GetCurrentTimestamp(), PATIENCE_MS))
-			give_up(pid == 0 ? "a materialized view is being refreshed from it" :
-					psprintf("process %d took its snapshot while this node was behind", (int) pid));
+			cvg_truncation_give_up_if(pid == 0 ? "a materialized view is being refreshed from it" :
+									  psprintf("process %d took its snapshot while this node was "
+											   "behind", (int) pid));
 		(void) cvg_wait_latch(LOOK_AGAIN_MS, CVG_WAIT_MIGRATION);
 	}
 	job->locked_at = GetCurrentTimestamp();

@@ -227,14 +227,6 @@ ask_nodes(void *arg)
 		t->answers = cvg_peers_on_truncation(t->leaves, t->progress, PATIENCE_MS);
 }
 
-/* Give up the claims and locks of an attempt. */
-static void
-give_up_if(const char *objection)
-{
-	if (objection != NULL)
-		ereport(ERROR, (errcode(ERRCODE_LOCK_NOT_AVAILABLE), errmsg_internal("%s", objection)));
-}
-
 /* Hold the tables on all nodes, and lock them here; or give up.  A CvgAttemptFn. */
 static void
 hold_tables(void *arg)
@@ -242,11 +234,12 @@ hold_tables(void *arg)
 	Truncate   *t = arg;
 	int			nest = limit_patience();
 
-	give_up_if(cvg_turn_claim_tables(t->tables, true) ? NULL : "A node is not held.");
+	cvg_truncation_give_up_if(cvg_turn_claim_tables(t->tables, true) ? NULL :
+							  "A node is not held.");
 
 	/* at once, since a hold may end while we wait for a lock */
 	t->clock = cvg_truncation_clock(true, &t->covers_all);
-	give_up_if(own_objection(t, AccessExclusiveLock));
+	cvg_truncation_give_up_if(own_objection(t, AccessExclusiveLock));
 	AtEOXact_GUC(true, nest);
 }
 
@@ -257,7 +250,8 @@ claim_tables(void *arg)
 	Truncate   *t = arg;
 	int			nest = limit_patience();
 
-	give_up_if(cvg_turn_claim_tables(t->tables, false) ? NULL : "A node does not take part.");
+	cvg_truncation_give_up_if(cvg_turn_claim_tables(t->tables, false) ? NULL :
+							  "A node does not take part.");
 	t->clock = cvg_truncation_clock(false, &t->covers_all);
 	AtEOXact_GUC(true, nest);
 }

@@ -46,6 +46,9 @@ $node->server->stop;
 
 $node = restore();
 $node->wait_for(q{SELECT count(*) FROM converge.origins WHERE replica_id LIKE 'a~%'}, '1');
+
+# the manager ends the wait after five seconds, which these checks may take on a busy machine
+my $manager = $node->freeze($node->worker_pids('manager'));
 for my $write (
 	'DELETE FROM customer',
 	'SELECT FROM customer FOR UPDATE',
@@ -75,6 +78,7 @@ $node->fails_ok(
 	qr/until this node has caught up/,
 	'a writer whose locks are in the way does not wait');
 $other->quit;
+$node->thaw($manager);
 $node->runs_ok(q{INSERT INTO customer (name) VALUES ('Di')}, 'without an answer, it goes on alone');
 ok($node->server->log_contains($alone), 'and says so');
 
