@@ -63,7 +63,7 @@ static const CvgFinishStep before_commit[] = {
 	{cvg_unchanged_before_commit, CVG_ON_DDL},
 	/* waits for a migration's unconfirmed claims */
 	{cvg_turn_before_commit, CVG_ON_DDL},
-	/* refuses a migration whose rows other nodes might write too */
+	/* refuses a migration that the other side of a split network might run too */
 	{cvg_sides_before_commit, CVG_ON_DDL},
 	/* writes the record of a migration, a replicated row */
 	{cvg_migration_before_commit, CVG_ON_DDL},
@@ -144,6 +144,10 @@ static const CvgEndStep at_end[] = {
 	{cvg_smart_stop_at_end, CVG_ON_PEERS},
 	/* lets a switchover go on, which then finds the entry */
 	{cvg_leader_at_end, CVG_ON_LEADER},
+	/* counts the commit */
+	{cvg_written_at_end, CVG_ON_ROWS},
+	/* remembers whether that was a tool's step or its record */
+	{cvg_tool_session_at_end, CVG_ON_DDL},
 
 	/* the others only reset the state of this process, in any order */
 	{cvg_descriptors_at_end, CVG_ON_ROWS},
@@ -169,12 +173,13 @@ static const CvgEndStep at_end[] = {
 	{cvg_token_at_end, CVG_ON_LEVELS},
 	{cvg_triggers_at_end, CVG_ON_DDL},
 	{cvg_unchanged_at_end, CVG_ON_DDL},
-	{cvg_written_at_end, CVG_ON_ROWS},
 	{NULL}
 };
 
 /* After the locks are released, and before the commit is reported to the client. */
 static const CvgReleaseStep after_locks[] = {
+	/* ends the claim on a migration tool's advisory lock, if that is released */
+	{cvg_tool_lock_after_locks, CVG_ON_TOOL_LOCK},
 	/* pauses for converge.max_lag */
 	{cvg_throttle_after_locks, CVG_ON_ROWS},
 	/* waits for converge.write_consistency */
@@ -223,6 +228,7 @@ static const CvgUtilityStep utility_steps[] = {
 	cvg_maintenance_utility,			/* notices indexes that become valid */
 	cvg_label_guards_utility,			/* protects labels; labels a table that is attached */
 	cvg_auto_ddl_utility,				/* sends DDL to the other nodes */
+	cvg_sides_utility,					/* keeps a release from beginning on both sides of a cut */
 	cvg_unfinished_detach_utility,		/* keeps migrations from missing a hidden partition */
 	cvg_label_names_utility,			/* keeps the triggers of labels right */
 	cvg_outdated_views_utility,			/* keeps a migration from reading an outdated view */

@@ -91,6 +91,7 @@ extern void cvg_deleters_at_end(CvgXactEnd end);
 extern void cvg_orders_at_end(CvgXactEnd end);
 extern void cvg_xactlog_at_end(CvgXactEnd end);
 extern void cvg_written_at_end(CvgXactEnd end);
+extern void cvg_tool_session_at_end(CvgXactEnd end);
 extern void cvg_turn_at_end(CvgXactEnd end);
 extern void cvg_bids_at_end(CvgXactEnd end);
 extern void cvg_peer_orders_at_end(CvgXactEnd end);
@@ -122,6 +123,7 @@ extern void cvg_triggers_at_end(CvgXactEnd end);
 extern void cvg_unchanged_at_end(CvgXactEnd end);
 
 /* after its locks are released */
+extern void cvg_tool_lock_after_locks(bool committed);
 extern void cvg_throttle_after_locks(bool committed);
 extern void cvg_levels_after_locks(bool committed);
 extern void cvg_router_tables_after_locks(bool committed);
@@ -166,6 +168,7 @@ extern void cvg_repack_utility(CvgUtility *u);
 extern void cvg_held_statements_utility(CvgUtility *u);
 extern void cvg_large_truncate_utility(CvgUtility *u);
 extern void cvg_statement_claims_utility(CvgUtility *u);
+extern void cvg_sides_utility(CvgUtility *u);
 extern void cvg_maintenance_utility(CvgUtility *u);
 extern void cvg_label_guards_utility(CvgUtility *u);
 extern void cvg_auto_ddl_utility(CvgUtility *u);

@@ -246,53 +246,6 @@ test_acknowledged(void)
 	CHECK(!cvg_has_acknowledged(5, 9, 5, 9), "we know that we have lost one");
 }
 
-/* May the nodes of the set "side" migrate rows, if those of "counted" count? */
-static bool
-side_may(int n, uint32 side, uint32 counted)
-{
-	/* the first name is not that of the first node */
-	static const char *const names[MAX_NODES] = {"d", "g", "a", "f", "b", "e", "c"};
-	CvgSideNode nodes[MAX_NODES];
-	const CvgSideNode *missed;
-
-	for (int i = 0; i < n; i++)
-		nodes[i] = (CvgSideNode) {names[i], side >> i & 1, counted >> i & 1};
-	missed = cvg_side_misses(nodes, n);
-	if (missed != NULL && missed->is_present)
-		CHECK(false, "a side misses a node that it has");
-	return missed == NULL;
-}
-
-static void
-test_sides(void)
-{
-	bool		both = false;
-	bool		neither = false;
-
-	for (int n = 1; n <= MAX_NODES; n++)
-		for (uint32 all = (1U << n) - 1, counted = 0; counted <= all; counted++)
-			for (uint32 side = 0; side <= all; side++)
-			{
-				uint32		rest = all & ~side;
-
-				if (!side_may(n, side, counted))
-				{
-					neither |= !side_may(n, rest, counted);
-					continue;
-				}
-				for (uint32 other = rest; other != 0; other = (other - 1) & rest)
-				{
-					/* the other side may not know that some of our nodes stand aside */
-					both |= side_may(n, other, counted) ||
-						(counted != 0 && side_may(n, other, counted | side));
-				}
-			}
-	CHECK(!both, "no two disjoint sides both may");
-	CHECK(!neither, "one of two halves of a split may");
-	CHECK(side_may(5, 0x02, 0x02) && !side_may(5, 0x1d, 0x02), "a hub needs no shop");
-	CHECK(side_may(2, 0x01, 0x03), "of two nodes, the one with the first name may");
-}
-
 int
 main(void)
 {
@@ -302,6 +255,5 @@ main(void)
 	test_topology();
 	test_reached_by();
 	test_acknowledged();
-	test_sides();
 	return unit_done();
 }

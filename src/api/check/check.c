@@ -32,6 +32,7 @@
 #include "node/backend/scope.h"
 #include "node/catalog/branch_users.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/tool_tables.h"
 #include "node/guc.h"
 #include "node/sql/internal_schema.h"
 #include "node/sql/own_statements.h"

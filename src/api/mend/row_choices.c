@@ -32,6 +32,7 @@
 #include "core/row/rowstate.h"
 #include "node/backend/json_fields.h"
 #include "node/catalog/terms.h"
+#include "node/catalog/tool_tables.h"
 #include "node/sql/sql.h"
 #include "storage/loss/foreign_keys.h"
 #include "storage/loss/orphan_keys.h"

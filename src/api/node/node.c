@@ -22,6 +22,7 @@
 #include "node/catalog/refusals.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
+#include "node/catalog/tool_tables.h"
 #include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/peer/branch_peers.h"

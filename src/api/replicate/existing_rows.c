@@ -41,6 +41,7 @@
 #include "node/catalog/node.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/tool_tables.h"
 #include "node/catalog/unchecked_tables.h"
 #include "node/catalog/versions.h"
 #include "node/peer/conninfo.h"

@@ -50,7 +50,7 @@
 #define CVG_STATUS_FIT		0x40	/* it is ready for clients, and not outvoted */
 #define CVG_STATUS_STUCK	0x80	/* lately it could not apply what it got (fanout.h) */
 #define CVG_STATUS_BRANCH	0x100	/* it is a branch; whoever passes on its report adds this */
-#define CVG_STATUS_ASIDE	0x200	/* it counts for no side of a split network (quorum.h) */
+#define CVG_STATUS_ASIDE	0x200	/* it counts for no side of a split network (sides.h) */
 #define CVG_STATUS_BEHIND	0x400	/* it was restored or promoted, and its writers wait */
 #define CVG_STATUS_KNOWS_LEAD 0x800 /* it is a member, and has read who is appointed */
 #define CVG_STATUS_FAILOVER 0x1000	/* the appointment in its report has failover */

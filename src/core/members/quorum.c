@@ -113,29 +113,6 @@ cvg_level_possible(CvgLevel level, int nvoters)
 	return (level != CVG_LEVEL_TWO || nvoters >= 2) && (level != CVG_LEVEL_THREE || nvoters >= 3);
 }
 
-const CvgSideNode *
-cvg_side_misses(const CvgSideNode *nodes, int nnodes)
-{
-	const CvgSideNode *first = NULL;
-	const CvgSideNode *missed = NULL;
-	bool		any_counts = false;
-	int			lead = 0;		/* present nodes less absent ones */
-
-	for (const CvgSideNode *node = nodes; node < nodes + nnodes; node++)
-		any_counts |= node->counts;
-	for (const CvgSideNode *node = nodes; node < nodes + nnodes; node++)
-	{
-		if (any_counts && !node->counts)
-			continue;
-		lead += node->is_present ? 1 : -1;
-		if (first == NULL || strcmp(node->name, first->name) < 0)
-			first = node;
-		if (!node->is_present && (missed == NULL || strcmp(node->name, missed->name) < 0))
-			missed = node;
-	}
-	return lead > 0 || (lead == 0 && missed != first) ? NULL : missed;
-}
-
 bool
 cvg_adaptive_next_waits(CvgAdaptive *a)
 {

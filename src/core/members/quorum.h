@@ -81,26 +81,6 @@ extern bool cvg_level_possible(CvgLevel level, int nvoters);
 extern bool cvg_level_reached_by(CvgLevel level, const CvgVoter *voters, int nvoters,
 								 int datacenter);
 
-/* ---- sides of a split network ---- */
-
-/* A node that can run migrations, as one side of a split network sees it. */
-typedef struct CvgSideNode
-{
-	const char *name;
-	bool		is_present;		/* it is on this side */
-	bool		counts;			/* it is neither behind NAT nor read-only */
-} CvgSideNode;
-
-/*
- * Decide whether a side may commit a migration that writes rows.  Returns NULL if it may, and
- * otherwise a node that it misses.
- *
- * It may if it has more than half of the nodes that count, or half of them with the first name.  If
- * no node counts, all do.  So of two sides that agree on who counts, at most one may.  That still
- * holds if a side counts nodes of the other that the other does not.
- */
-extern const CvgSideNode *cvg_side_misses(const CvgSideNode *nodes, int nnodes);
-
 /* ---- level "adaptive" ---- */
 
 #define CVG_ADAPTIVE_WAITS	200

@@ -32,6 +32,7 @@
 #include "node/catalog/doubts.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
+#include "node/catalog/tool_tables.h"
 #include "node/catalog/truncations.h"
 #include "node/catalog/versions.h"
 #include "node/peer/branch_peers.h"

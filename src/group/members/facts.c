@@ -406,10 +406,12 @@ CVG_FUNCTION(facts)
 	(void) cvg_sql("SELECT (about OPERATOR(pg_catalog.-) $4::pg_catalog.text[] "
 				   "OPERATOR(pg_catalog.||) "
 				   "pg_catalog.jsonb_build_object('definitions', $1::pg_catalog.jsonb, "
-				   "'inbound', $2::pg_catalog.jsonb, 'aside', $3))::pg_catalog.text "
+				   "'inbound', $2::pg_catalog.jsonb, 'aside', $3, "
+				   "'away', $5::pg_catalog.jsonb))::pg_catalog.text "
 				   "FROM converge_internal.own_facts",
-				   "ssbs", cvg_own_definitions(), cvg_inbound_names(), cvg_stands_aside(db),
-				   is_for_branch ? "{roles,waits}" : "{}");
+				   "ssbss", cvg_own_definitions(), cvg_inbound_names(), cvg_stands_aside(db),
+				   is_for_branch ? "{roles,waits}" : "{}",
+				   is_for_branch ? "[]" : cvg_away_names(db));
 	facts.about = cvg_slice_cstring(MemoryContextStrdup(caller.mcxt, cvg_sql_text(0, 1)));
 	cvg_trusted_end(&caller);
 	AtEOXact_GUC(true, nest);

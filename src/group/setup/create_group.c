@@ -40,6 +40,7 @@
 #include "node/catalog/restored_chain.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/schema_rules.h"
+#include "node/catalog/tool_tables.h"
 #include "node/guc.h"
 #include "node/peer/worker_main.h"
 #include "node/shmem/lead.h"

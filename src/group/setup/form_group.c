@@ -26,6 +26,7 @@
 #include "node/backend/json_fields.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/tool_tables.h"
 #include "node/guc.h"
 #include "node/peer/peer_list.h"
 #include "node/sql/db_settings.h"

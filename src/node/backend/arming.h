@@ -34,11 +34,12 @@ typedef enum CvgConcern
 	CVG_ON_LEVELS = 1 << 8,		/* the session has asked for consistency */
 	CVG_ON_MEMBERSHIP = 1 << 9, /* the session has asked for a member */
 	CVG_ON_LEADER = 1 << 10,	/* or for the leader */
+	CVG_ON_TOOL_LOCK = 1 << 11, /* the session has a migration tool's advisory lock */
 
 	/* these follow from a statement's plan */
-	CVG_ON_WRITE = 1 << 11,
-	CVG_ON_NO_TABLE = 1 << 12,
-	CVG_ALWAYS = 1 << 13
+	CVG_ON_WRITE = 1 << 12,
+	CVG_ON_NO_TABLE = 1 << 13,
+	CVG_ALWAYS = 1 << 14
 } CvgConcern;
 
 #define CVG_ALL_CONCERNS	(~0)

@@ -26,6 +26,7 @@
 #define CVG_CAUSE_NO_EXTENSION	"converge_no_extension"
 #define CVG_CAUSE_NO_CONNECT	"converge_no_connect"	/* the role lacks that privilege */
 #define CVG_CAUSE_HANDSHAKE		"converge_handshake"	/* libpq has rejected the server */
+#define CVG_CAUSE_NO_SERVER		"converge_no_server"	/* its hosts answer that none runs */
 
 /* Why a peer does not serve us: our node was removed, or another server runs as that node. */
 #define CVG_CAUSE_REMOVED		"converge_removed"

@@ -23,3 +23,6 @@ CVG_CAPABILITY(CVG_CAP_ASK_BARRIERS, 2, 1)
 
 /* the note "leader", converge.lead() and converge.own_lead */
 CVG_CAPABILITY(CVG_CAP_LEADER, 2, 1)
+
+/* a node that may be away does not count itself for a side of a split network */
+CVG_CAPABILITY(CVG_CAP_AWAY_RANK, 2, 1)

@@ -43,7 +43,8 @@ static const char *const type_names[] = {
 	[CVG_CT_MULTIPLE_UNIQUE_CONFLICTS] = "multiple_unique_conflicts",
 	[CVG_CT_COLUMN_DROPPED] = "column_dropped",
 	[CVG_CT_TABLE_DROPPED] = "table_dropped",
-	[CVG_CT_INSERTED_TWICE] = "inserted_twice"
+	[CVG_CT_INSERTED_TWICE] = "inserted_twice",
+	[CVG_CT_CREATED_TWICE] = "created_twice"
 };
 
 static const char *const decision_names[] = {
@@ -213,7 +214,7 @@ cvg_conflicts_expire(TimestampTz oldest)
  * read those of inserts, and of rows that were set aside.
  */
 #define CONFLICT_ORDER \
-	"is_harmless, conflict_type NOT LIKE 'insert%' AND decision <> 'set_aside'," \
+	"is_harmless, conflict_type !~ '^(insert|created)' AND decision <> 'set_aside'," \
 	" row_number() OVER (PARTITION BY relid, conflict_type, is_harmless ORDER BY id DESC)"
 
 bool

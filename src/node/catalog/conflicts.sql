@@ -17,7 +17,7 @@ COMMENT ON VIEW converge.conflicts IS
 	'conflicts resolved on tables that you own, unless row-level security applies to you';
 COMMENT ON COLUMN converge.conflicts.at IS 'time when the conflict was resolved on this node';
 COMMENT ON COLUMN converge.conflicts."table" IS 'replicated table';
-COMMENT ON COLUMN converge.conflicts.conflict_type IS 'insert_exists, update_origin_differs, update_exists, update_missing, update_deleted, delete_origin_differs, delete_missing, multiple_unique_conflicts, column_dropped, table_dropped or inserted_twice';
+COMMENT ON COLUMN converge.conflicts.conflict_type IS 'insert_exists, update_origin_differs, update_exists, update_missing, update_deleted, delete_origin_differs, delete_missing, multiple_unique_conflicts, column_dropped, table_dropped, inserted_twice or created_twice';
 COMMENT ON COLUMN converge.conflicts.decision IS 'apply_remote, keep_local, merge (some columns of each) or set_aside (see converge.quarantine)';
 COMMENT ON COLUMN converge.conflicts.key IS 'key of the row';
 COMMENT ON COLUMN converge.conflicts.local_row IS

@@ -220,6 +220,13 @@ cvg_peer_facts_say_aside(const char *node_name, bool or_its_own)
 						   "sb", node_name, or_its_own) > 0;
 }
 
+bool
+cvg_peer_facts_say_away(const char *node_name)
+{
+	return cvg_trusted_sql("SELECT FROM converge.peer_facts WHERE about -> 'away' ? $1",
+						   "s", node_name) > 0;
+}
+
 char *
 cvg_peer_with_local_rows(Oid relid, List *except)
 {

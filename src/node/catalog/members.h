@@ -85,6 +85,9 @@ extern void cvg_peer_facts_write(const char *node_name, const char *about);
  */
 extern bool cvg_peer_facts_say_aside(const char *node_name, bool or_its_own);
 
+/* Do the facts of any peer say that a node may be away? */
+extern bool cvg_peer_facts_say_away(const char *node_name);
+
 /*
  * Do the stored facts of a peer list a replicated table with this table's name?  False for a
  * branch or a forgotten peer.  Any session may call this.

@@ -242,7 +242,4 @@ extern void cvg_placement_set(const char *store, int copies);
  */
 extern void cvg_placement_rename(const char *from, const char *to);
 
-/* Is this the table in which a known migration tool, such as Flyway, records its versions? */
-extern bool cvg_is_migration_table(Oid relid);
-
 #endif							/* CVG_CATALOG_REPLICATED_H */

@@ -28,6 +28,7 @@
 #include "node/catalog/replicated.h"
 #include "node/catalog/stale_tables.h"
 #include "node/catalog/terms.h"
+#include "node/catalog/tool_tables.h"
 #include "node/guc.h"
 #include "node/shmem/member_slots.h"
 #include "node/sql/sql.h"

@@ -114,6 +114,7 @@ struct CvgConnector
 	bool		several;		/* there is more than one address */
 	StringInfoData problems;	/* a line for each failure so far */
 	const char *cause;			/* of one of them (error_causes.h), or NULL */
+	int			may_run;		/* how many of them leave open whether a server runs */
 
 	/* the current attempt */
 	Step		step;
@@ -384,6 +385,9 @@ static void
 fail_attempt(CvgConnector *c, const char *problem)
 {
 	appendStringInfo(&c->problems, "%s%s", c->problems.len > 0 ? "\n" : "", problem);
+
+	/* libpq passes on the errno of connect() only as text */
+	c->may_run += strstr(problem, strerror(ECONNREFUSED)) == NULL;
 	close_attempt(c);
 	c->step = STEP_NEXT;
 }
@@ -541,7 +545,8 @@ try_next(CvgConnector *c)
 	if (c->hosts == NIL)
 		ereport(ERROR,
 				(errcode(ERRCODE_SQLCLIENT_UNABLE_TO_ESTABLISH_SQLCONNECTION),
-				 c->cause != NULL ? cvg_errcause(c->cause) : 0,
+				 c->cause != NULL ? cvg_errcause(c->cause) :
+				 c->may_run == 0 ? cvg_errcause(CVG_CAUSE_NO_SERVER) : 0,
 				 errmsg("could not connect to peer \"%s\"", c->name),
 				 errdetail_internal("%s", c->problems.data)));
 	c->host = linitial(c->hosts);

@@ -93,13 +93,12 @@ cvg_allowances(const char *value)
 	return items;
 }
 
-/* Return for how many seconds the node with this name may be away. */
-static int
-allowance_of(const char *node)
+int
+cvg_allowance_in(const char *value, const char *node)
 {
 	int			general = 0;
 
-	foreach_ptr(CvgAllowance, item, cvg_allowances(max_absence))
+	foreach_ptr(CvgAllowance, item, cvg_allowances(value))
 	{
 		if (item->node == NULL)
 			general = item->seconds;
@@ -130,7 +129,7 @@ cvg_member_last_seen(CvgDb *db, const CvgMemberSlot *member)
 TimestampTz
 cvg_member_excused_until(CvgDb *db, const CvgMemberSlot *member)
 {
-	int			seconds = allowance_of(member->node_name);
+	int			seconds = cvg_allowance_in(max_absence, member->node_name);
 	bool		cut_off = true;
 	TimestampTz until;
 
@@ -141,7 +140,7 @@ cvg_member_excused_until(CvgDb *db, const CvgMemberSlot *member)
 	cvg_foreach_member(m, db)
 		cut_off &= !cvg_member_has_data(m) || !cvg_reported_lately(m->received_at);
 	if (cut_off)
-		seconds = Max(seconds, allowance_of(db->node_name));
+		seconds = Max(seconds, cvg_allowance_in(max_absence, db->node_name));
 	until = cvg_member_last_seen(db, member) + seconds * USECS_PER_SEC;
 	return seconds > 0 && until > GetCurrentTimestamp() ? until : 0;
 }
@@ -164,7 +163,7 @@ cvg_member_away_until(CvgDb *db, const CvgMemberSlot *member)
 bool
 cvg_member_may_be_away(CvgDb *db, const CvgMemberSlot *member)
 {
-	int			seconds = allowance_of(member->node_name);
+	int			seconds = cvg_allowance_in(max_absence, member->node_name);
 
 	return seconds > 0 && !cvg_member_refuses(db, member) &&
 		cvg_member_last_seen(db, member) + seconds * USECS_PER_SEC > GetCurrentTimestamp();

@@ -5,8 +5,8 @@
  *
  * A ship or a shop is offline as a matter of course.  A member that does not report is *away* for
  * as long as the setting allows, which is no alarm, and only then *unreachable*.  The setting
- * changes what is reported, and never what is waited for.  A member that refuses this node is
- * running, and so is never away.
+ * changes what is reported and who counts for a side (core/schema/sides.h), but never what is
+ * waited for.  A member that refuses this node is running, and so is never away.
  *
  *-------------------------------------------------------------------------
  */
@@ -29,6 +29,9 @@ extern void cvg_absence_define(void);
 
 /* Return the items (CvgAllowance *) of a valid value of the setting. */
 extern List *cvg_allowances(const char *value);
+
+/* Return for how many seconds such a value lets the node with this name be away. */
+extern int	cvg_allowance_in(const char *value, const char *node);
 
 /* Return when a member was last known to be running.  The caller holds CvgDb.lock. */
 extern TimestampTz cvg_member_last_seen(CvgDb *db, const CvgMemberSlot *member);

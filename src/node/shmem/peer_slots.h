@@ -71,6 +71,7 @@ typedef struct CvgPeerSlot
 	bool		stopping;		/* the manager has told the receiver to exit */
 	bool		greeted;		/* the peer answered the handshake at the last attempt to connect */
 	bool		refused;		/* that attempt has met a refusal; see cvg_refusal_reason() */
+	bool		is_down;		/* or has reached its host, where no server runs */
 	bool		admitted;		/* the receiver may apply what the peer sends; see
 								 * cvg_member_admit() */
 	uint16		verdicts;		/* CVG_VERDICT_* bits, if the peer or this node is a branch */

@@ -50,6 +50,7 @@ cvg_network_timeout_ms(void)
 #define CVG_MAX_ARRIVED			1024
 #define CVG_MAX_TOOL_TABLES		16
 #define CVG_MAX_LOCKED_EARLY	8
+#define CVG_MAX_OPEN_STEPS		32
 
 /* Bytes for the turns of all members.  A turn with the maximum number of claims takes 14 kB. */
 #define CVG_TURNS_SIZE			(96 * 1024)
@@ -98,6 +99,14 @@ typedef struct CvgArrivalTime
 	TimestampTz at;
 } CvgArrivalTime;
 
+/* A migration of this node that has changed a schema's tables, and that no tool has recorded. */
+typedef struct CvgOpenStep
+{
+	Oid			schema;
+	bool		was_apart;		/* it has gone on without some node */
+	TimestampTz at;
+} CvgOpenStep;
+
 /* Where a member's turn is stored in CvgTurnState.turns. */
 typedef struct CvgTurnExtent
 {
@@ -124,6 +133,9 @@ typedef struct CvgTurnState
 
 	/* tables that migrations have locked before their first command; see statement_claims.c */
 	CvgArrivalTime	locked_early[CVG_MAX_LOCKED_EARLY];
+
+	/* the latest of a schema, by its OID modulo their number; see turns/tool_session.c */
+	CvgOpenStep open_steps[CVG_MAX_OPEN_STEPS];
 
 	/* what recently applied migrations have touched; see schema/turns/stale_reads.c */
 	int			arriving;		/* transactions that are committing such a migration */

@@ -402,9 +402,11 @@ begin_change(const CvgWriter *w, CvgOp op, CvgSlice old, CvgSlice state, TupleTa
 	if (unlikely(rel->has_holds) && !cvg_is_applying())
 		rel->has_holds = cvg_holds_check(rel->rootid);
 	out = cvg_xactlog_begin(rel->desc->hash, rel->desc_bytes, op, state);
-	/* the rows that a partition brings along are not new */
+
+	/* the rows that a partition brings along are not new; a row with a changed key is */
 	if (!w->is_wholesale || rel->relid == rel->rootid || op == CVG_OP_UPDATE)
-		cvg_written_note(rel->rootid, !w->is_wholesale && w->deleted == NULL &&
+		cvg_written_note(rel->rootid, !w->is_wholesale &&
+						 (w->deleted == NULL || op == CVG_OP_INSERT) &&
 						 !cvg_is_suspended(CVG_DDL_SENDING), op);
 	if (key == NULL || (rel->desc->flags & CVG_DESC_KEYLESS))
 		cvg_rel_put_key(rel, slot, out);

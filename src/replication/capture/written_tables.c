@@ -4,7 +4,7 @@
  *	  The tables whose rows this transaction has captured.
  *
  * A transaction may turn out to be a migration only after it has written rows, so all keep this
- * list.  schema/turns/sides.c reads it before the commit.
+ * list.  schema/turns/deeds.c reads it before the commit.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,6 +19,9 @@
 
 /* Of CvgWrittenTable, in the order of their first writes; in TopTransactionContext. */
 static List *written = NIL;
+
+/* See cvg_written_commits(). */
+static uint64 ncommits = 0;
 
 /* The one that was noted last; valid only until its change is logged. */
 static CvgWrittenTable *last = NULL;
@@ -94,11 +97,18 @@ cvg_written_tables(void)
 	return written;
 }
 
-/* Forget the tables, whose memory goes with the transaction. */
+uint64
+cvg_written_commits(void)
+{
+	return ncommits;
+}
+
+/* Count a commit, and forget the tables, whose memory goes with the transaction. */
 void
 cvg_written_at_end(CvgXactEnd end)
 {
 	CVG_ASSERT_ARMED(written != NIL);
+	ncommits += written != NIL && end == CVG_COMMITTED;
 	written = NIL;
 }
 

@@ -44,4 +44,7 @@ extern List *cvg_written_columns(const CvgWrittenTable *table);
 /* Return what was noted (CvgWrittenTable *), and has not been rolled back. */
 extern List *cvg_written_tables(void);
 
+/* Return how many transactions this session has committed in which something was noted. */
+extern uint64 cvg_written_commits(void);
+
 #endif							/* CVG_CAPTURE_WRITTEN_TABLES_H */

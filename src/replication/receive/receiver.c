@@ -196,6 +196,7 @@ cvg_receiver_note_failure(CvgReceiver *r, ErrorData *edata)
 	enter_failure(r, text, cvg_error_blames_data(edata->sqlerrcode));
 	r->slot->greeted = r->replica_id[0] != '\0';
 	r->slot->refused = !r->slot->greeted && cvg_refusal_reason(edata) != NULL;
+	r->slot->is_down = cvg_error_is(edata, CVG_CAUSE_NO_SERVER);
 	LWLockRelease(&r->db->lock);
 	return news;
 }
@@ -394,7 +395,7 @@ say_hello(CvgReceiver *r, CvgGreetedFn greeted)
 		r->slot->errors = 0;
 	}
 	r->slot->greeted = true;
-	r->slot->refused = false;
+	r->slot->refused = r->slot->is_down = false;
 	r->slot->verdicts &= ~CVG_VERDICT_UNDECLARED;
 	r->slot->login_problem[0] = '\0';
 	LWLockRelease(&r->db->lock);

@@ -36,6 +36,7 @@
 #include "node/catalog/local_runs.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/tool_tables.h"
 #include "node/guc.h"
 #include "node/sql/internal_schema.h"
 #include "node/sql/sql.h"

@@ -34,6 +34,7 @@
 #include "node/backend/result_rows.h"
 #include "node/backend/scope.h"
 #include "node/catalog/history.h"
+#include "node/catalog/tool_tables.h"
 #include "node/sql/db_settings.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"

@@ -22,6 +22,7 @@
 #include "node/backend/scope.h"
 #include "node/catalog/replicated.h"
 #include "schema/ddl/ddl.h"
+#include "schema/ddl/secret_values.h"
 #include "schema/history/history.h"
 #include "schema/history/sent_defaults.h"
 #include "schema/replicate/table_check.h"
@@ -33,17 +34,18 @@
 #include "storage/table/relrow.h"
 #include "storage/table/user_tables.h"
 #include "utils/memutils.h"
+#include "utils/syscache.h"
 
-/* A column in which this transaction has given rows values that others can compute. */
-typedef struct Exposed
+/* A column in which this transaction has given rows random values. */
+typedef struct RandomColumn
 {
 	Oid			relid;
 	AttrNumber	attnum;
 	CvgStamp	since;			/* of its first record; another one if it was rolled back */
-	const char *why;			/* a sentence */
-} Exposed;
+	const char *why;			/* a sentence if others can compute the values; else NULL */
+} RandomColumn;
 
-static List *exposed = NIL;		/* in TopTransactionContext */
+static List *random_columns = NIL;	/* in TopTransactionContext */
 
 /* Return why the values of a column that this node's user has added have no safe secret. */
 static const char *
@@ -55,15 +57,15 @@ why_exposed(const CvgSentSecret *sent)
 	return "They would be derived without a secret, because the command is not replicated.";
 }
 
-/* Have the commit look at a column whose values are not safe. */
+/* Have the commit look at a column that has got random values. */
 static void
-note_exposed(Oid relid, const CvgPastColumn *first, const char *why)
+note_random(Oid relid, const CvgPastColumn *first, const char *why)
 {
 	MemoryContext old = MemoryContextSwitchTo(TopTransactionContext);
-	Exposed    *column = palloc_object(Exposed);
+	RandomColumn *column = palloc_object(RandomColumn);
 
-	*column = (Exposed) {relid, first->attnum, first->since, pstrdup(why)};
-	exposed = lappend(exposed, column);
+	*column = (RandomColumn) {relid, first->attnum, first->since, why};
+	random_columns = lappend(random_columns, column);
 	MemoryContextSwitchTo(old);
 	cvg_arm(CVG_ON_DDL);
 }
@@ -86,9 +88,9 @@ keep_secret(Oid relid, const char *name)
 	if (sent != NULL || is_alone)
 		cvg_history_set_default(relid, first, first->derived,
 								sent != NULL ? sent->secret : cvg_secret_draw());
-	if (is_own && !is_alone && chance == CVG_RANDOM && (sent == NULL || sent->tells_branches) &&
-		cvg_has_rows(relid, "true"))
-		note_exposed(relid, first, why_exposed(sent));
+	if (is_own && !is_alone && cvg_has_rows(relid, "true"))
+		note_random(relid, first, chance == CVG_RANDOM && (sent == NULL || sent->tells_branches) ?
+					why_exposed(sent) : NULL);
 }
 
 /*
@@ -105,36 +107,53 @@ cvg_keep_secrets(List *columns)
 	}
 }
 
-/* Is an exposed column still there, in a replicated table, and not part of the key? */
+/* Is a column still there, in a replicated table? */
 static bool
-stays_exposed(const Exposed *column)
+remains(const RandomColumn *column)
 {
 	const CvgPastColumn *first = cvg_history_first(column->relid, column->attnum);
-	CvgRegistration reg;
-	Relation	root;
-	bool		stays;
 
-	if (first == NULL || first->since != column->since ||
-		!cvg_registration_find(column->relid, &reg))
-		return false;
-	root = table_open(column->relid, NoLock);
-	stays = !TupleDescAttr(RelationGetDescr(root), column->attnum - 1)->attisdropped &&
-		!bms_is_member(column->attnum, cvg_index_columns(reg.key_index)) &&
-		!bms_is_member(column->attnum, cvg_index_columns(cvg_primary_key(root)));
+	return first != NULL && first->since == column->since &&
+		cvg_registration_find(column->relid, NULL) &&
+		SearchSysCacheExistsAttName(column->relid,
+									get_attname(column->relid, column->attnum, false));
+}
+
+/* Is a column that remains part of its table's key? */
+static bool
+is_in_key(const RandomColumn *column)
+{
+	Relation	root = table_open(column->relid, NoLock);
+	CvgRegistration reg;
+	bool		found = cvg_registration_find(column->relid, &reg) &&
+		(bms_is_member(column->attnum, cvg_index_columns(reg.key_index)) ||
+		 bms_is_member(column->attnum, cvg_index_columns(cvg_primary_key(root))));
+
 	table_close(root, NoLock);
-	return stays;
+	return found;
+}
+
+Oid
+cvg_table_with_random_values(void)
+{
+	foreach_ptr(RandomColumn, column, random_columns)
+	{
+		if (remains(column) && !cvg_table_is_new(column->relid))
+			return column->relid;
+	}
+	return InvalidOid;
 }
 
 /* Refuse to commit random values that others can compute. */
 void
 cvg_secret_values_before_commit(void)
 {
-	CVG_ASSERT_ARMED(exposed != NIL);
-	if (exposed == NIL || !cvg_extension_exists())
+	CVG_ASSERT_ARMED(random_columns != NIL);
+	if (random_columns == NIL || !cvg_extension_exists())
 		return;
-	foreach_ptr(Exposed, column, exposed)
+	foreach_ptr(RandomColumn, column, random_columns)
 	{
-		if (stays_exposed(column))
+		if (column->why != NULL && remains(column) && !is_in_key(column))
 			ereport(ERROR,
 					(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
 					 errmsg("default of column \"%s\" would give the existing rows of table \"%s\" "
@@ -150,6 +169,6 @@ cvg_secret_values_before_commit(void)
 void
 cvg_secret_values_at_end(CvgXactEnd end)
 {
-	CVG_ASSERT_ARMED(exposed != NIL);
-	exposed = NIL;
+	CVG_ASSERT_ARMED(random_columns != NIL);
+	random_columns = NIL;
 }

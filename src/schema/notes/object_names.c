@@ -181,6 +181,15 @@ cvg_thing_table(CvgThing thing)
 	return names != NIL ? cvg_relation_named(linitial(names), lsecond(names)) : InvalidOid;
 }
 
+Oid
+cvg_thing_schema(CvgThing thing)
+{
+	const char *table = skip_prefix(TABLE, thing.object);
+	List	   *names = split_name(table != NULL ? table : skip_prefix("index ", thing.object), 2);
+
+	return names != NIL ? get_namespace_oid(linitial(names), true) : InvalidOid;
+}
+
 char *
 cvg_thing_column(CvgThing thing)
 {

@@ -38,6 +38,9 @@ extern bool cvg_thing_has_values(CvgThing thing);
 /* Return the table that now has the name of the thing's object, or InvalidOid. */
 extern Oid	cvg_thing_table(CvgThing thing);
 
+/* Return the schema of a table or index, which may be gone; InvalidOid for other things. */
+extern Oid	cvg_thing_schema(CvgThing thing);
+
 /* Return the unquoted name of a column, or NULL if the thing is no column. */
 extern char *cvg_thing_column(CvgThing thing);
 

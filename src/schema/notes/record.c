@@ -440,6 +440,37 @@ cvg_record_of_command(const char *id)
 	return records != NIL ? linitial(records) : NULL;
 }
 
+CvgStamp
+cvg_made_without(CvgThing thing, const char *node)
+{
+	StringInfoData pattern;
+	CvgStamp	latest = 0;
+
+	initStringInfo(&pattern);
+	appendStringInfoString(&pattern, "[{\"absent\": [");
+	escape_json(&pattern, node);
+	appendStringInfo(&pattern, "], \"steps\": [{\"touches\": [{\"kind\": \"%c\"", CVG_MAKES);
+	put_string(&pattern, "object", thing.object);
+	put_string(&pattern, "part", thing.part);
+	appendStringInfoString(&pattern, "}]}]}]");
+	foreach_ptr(CvgNoteRow, row, cvg_note_rows("migration", pattern.data))
+		latest = Max(latest, cvg_command_stamp(row->id));
+	return latest;
+}
+
+List *
+cvg_records_inserting(const CvgInsertedRows *rows)
+{
+	StringInfoData pattern;
+
+	initStringInfo(&pattern);
+	appendStringInfo(&pattern, "[{\"inserted\": [{\"number\": %d", rows->number);
+	put_string(&pattern, "schema", rows->schema);
+	put_string(&pattern, "table", rows->table);
+	appendStringInfoString(&pattern, "}]}]");
+	return cvg_records_of_rows(cvg_note_rows("migration", pattern.data));
+}
+
 List *
 cvg_records_related(const CvgRecord *record)
 {

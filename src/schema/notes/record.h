@@ -14,6 +14,7 @@
 
 #include "core/schema/migrations.h"
 #include "node/catalog/notes.h"
+#include "storage/log/xactlog.h"
 
 /*
  * A name that the server has chosen for an object that a command has created, such as an index.
@@ -75,6 +76,15 @@ extern CvgStepDetails cvg_step_details(const CvgRecord *record, const char *comm
 
 /* Return the stored record that lists the command with this id, or NULL. */
 extern CvgRecord *cvg_record_of_command(const char *id);
+
+/*
+ * Return the timestamp of the last migration that has created an object of this thing's name while
+ * it went on without a node; 0 if there is none.
+ */
+extern CvgStamp cvg_made_without(CvgThing thing, const char *node);
+
+/* Return the stored records (CvgRecord *) that have inserted into the same table as these rows. */
+extern List *cvg_records_inserting(const CvgInsertedRows *rows);
 
 /*
  * Return the other stored records (CvgRecord *) that touch the same objects as this record, under

@@ -46,6 +46,7 @@
 #include "schema/run/rulings.h"
 #include "schema/run/run_command.h"
 #include "schema/run/truncated_tables.h"
+#include "schema/run/twin_tables.h"
 #include "schema/turns/stale_reads.h"
 #include "storage/log/changelog.h"
 #include "storage/table/relcache.h"
@@ -154,6 +155,8 @@ announce_migration(CvgApply *ap, const char *id)
 	/* a resync has to recognize the rows that a migration inserted when it ran a second time */
 	if (is_repeated && ap->repeated_inserts != NULL)
 		cvg_repeated_inserts_add(ap->repeated_inserts, record->migration.origin, record->inserted);
+	if (is_repeated && cvg_log_conflicts)
+		cvg_report_twin_tables(record);
 
 	/* a resync does not say which migration wrote which rows, so anything may have changed */
 	if (record == NULL || ap->resyncing)

@@ -51,6 +51,7 @@ typedef struct OwnStep
 	SubTransactionId subxact;	/* the subtransaction that has sent it */
 	bool		is_concurrent_refresh;
 	List	   *altered;		/* OIDs of the tables whose columns it has changed */
+	Oid			copy;			/* the table that it has filled, as CREATE TABLE AS */
 } OwnStep;
 
 /* This transaction's steps (OwnStep *), in TopTransactionContext. */
@@ -165,6 +166,36 @@ cvg_step_touched(const char *id, List *touches)
 			own->altered = list_append_unique_oid(own->altered, cvg_thing_table(touch->thing));
 	}
 	MemoryContextSwitchTo(old);
+}
+
+void
+cvg_step_has_copied(const char *id, Oid relid)
+{
+	find_step(id)->copy = relid;
+}
+
+bool
+cvg_steps_copy_into(Oid relid)
+{
+	foreach_ptr(OwnStep, own, steps)
+	{
+		if (own->copy == relid)
+			return true;
+	}
+	return false;
+}
+
+List *
+cvg_steps_touches(void)
+{
+	List	   *touches = NIL;
+
+	foreach_ptr(OwnStep, own, steps)
+	{
+		for (int t = 0; t < own->step.ntouches; t++)
+			touches = lappend(touches, &own->step.touches[t]);
+	}
+	return touches;
 }
 
 bool

@@ -21,6 +21,15 @@ extern void cvg_step_is_concurrent_refresh(CvgSlice seen);
 /* Set the touches (CvgTouch *) of the step that was added with this id.  The list is copied. */
 extern void cvg_step_touched(const char *id, List *touches);
 
+/* Say that the step with this id is a CREATE TABLE AS that has filled this table. */
+extern void cvg_step_has_copied(const char *id, Oid relid);
+
+/* Has a step of this transaction made a table that way? */
+extern bool cvg_steps_copy_into(Oid relid);
+
+/* Return the touches (CvgTouch *) of all steps of this transaction. */
+extern List *cvg_steps_touches(void);
+
 /* Has a step of this transaction added a column of this name to the table? */
 extern bool cvg_steps_add_column(Oid relid, const char *column);
 

@@ -517,6 +517,9 @@ make_decision(CvgOutgoing *c, Oid relid, CvgNewTable new_table)
 		handle_lack(c, lack);
 	else if (c->id == NULL)
 		send_command(c, texts, new_table);
+	if (c->id != NULL && cvg_copies_rows(c->stmt) &&
+		!((CreateTableAsStmt *) c->stmt)->into->skipData)
+		cvg_step_has_copied(c->id, relid);
 }
 
 /*

@@ -3,7 +3,7 @@
  * sides.h
  *	  What a node tells the others about who counts for a side of a split network.
  *
- * Both functions need a transaction.
+ * All functions need a transaction.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,5 +19,8 @@ extern bool cvg_stands_aside(CvgDb *db);
 
 /* Return a JSON array with the names of the nodes that we list as behind NAT. */
 extern char *cvg_inbound_names(void);
+
+/* Likewise for the members that may be away, by our converge.max_absence. */
+extern char *cvg_away_names(CvgDb *db);
 
 #endif							/* CVG_TURNS_SIDES_H */

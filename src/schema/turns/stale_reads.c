@@ -37,18 +37,17 @@
 #include "node/backend/wait_event.h"
 #include "node/catalog/meta.h"
 #include "node/catalog/replicated.h"
+#include "node/catalog/tool_tables.h"
 #include "node/shmem/turn_state.h"
 #include "schema/turns/object_claims.h"
 #include "schema/turns/stale_reads.h"
+#include "schema/turns/tool_session.h"
 #include "steps.h"
 #include "storage/log/attach.h"
 #include "storage/proc.h"
 #include "utils/hsearch.h"
 #include "utils/lsyscache.h"
 #include "utils/memutils.h"
-
-/* No tool waits for so long between reading its versions and migrating. */
-#define RECENT_MS	600000
 
 /*
  * An arrival is listed under several keys: the OID of each tool's table that it has written, the
@@ -61,6 +60,8 @@ typedef struct TableRead
 {
 	Oid			relid;			/* hash key */
 	TimestampTz at;
+	bool		is_of_tool;
+	bool		has_versions;
 } TableRead;
 
 /* The session's latest read of each of the users' tables, and of anything. */
@@ -84,33 +85,56 @@ static bool committing = false;
  * ----------------------------------------------------------------
  */
 
-void
+/* Note a read of one of the users' tables, and return whether it is a version table. */
+static bool
+note_read(Oid relid, TimestampTz at)
+{
+	bool		found;
+	TableRead  *read = hash_search(reads, &relid, HASH_ENTER, &found);
+
+	if (!found)
+	{
+		*read = (TableRead) {relid};
+		read->is_of_tool = cvg_is_migration_table(relid);
+		read->has_versions = read->is_of_tool && cvg_is_version_table(relid);
+	}
+	read->at = at;
+	if (read->has_versions)
+		cvg_tool_reads_versions(relid);
+	else if (!read->is_of_tool)
+		cvg_tool_reads_other();
+	return read->has_versions;
+}
+
+bool
 cvg_stale_note_statement(const PlannedStmt *stmt)
 {
 	TimestampTz at = IsolationUsesXactSnapshot() ? GetCurrentTransactionStartTimestamp() :
 		GetCurrentStatementStartTimestamp();
+	bool		reads_versions = false;
 
 	if (queried_in != CVG_MY_LXID())
 		queried_at = at;
 	queried_in = CVG_MY_LXID();
 	if (stmt->commandType != CMD_SELECT || stmt->relationOids == NIL)
-		return;
+		return false;
 	last_read_at = at;
 	if (reads == NULL)
 		reads = CVG_HASH_CREATE("pg_converge tables read", Oid, TableRead, TopMemoryContext);
 	foreach_oid(relid, stmt->relationOids)
 	{
 		if (relid >= FirstNormalObjectId)
-			((TableRead *) hash_search(reads, &relid, HASH_ENTER, NULL))->at = at;
+			reads_versions |= note_read(relid, at);
 	}
+	return reads_versions;
 }
 
-/* Did a read happen within RECENT_MS, and before an arrival?  A time of 0 means never. */
+/* Did a read happen within CVG_TOOL_PAUSE_MS, and before an arrival?  A time of 0 means never. */
 static bool
 is_outdated(TimestampTz read_at, TimestampTz arrived_at)
 {
 	return read_at != 0 && read_at <= arrived_at &&
-		!cvg_has_passed(read_at, GetCurrentTimestamp(), RECENT_MS);
+		!cvg_has_passed(read_at, GetCurrentTimestamp(), CVG_TOOL_PAUSE_MS);
 }
 
 /* Return when a migration with this key last arrived, or 0 if none is listed. */

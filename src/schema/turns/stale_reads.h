@@ -14,8 +14,8 @@
 #include "core/schema/turns.h"
 #include "nodes/plannodes.h"
 
-/* Record that a user's statement is about to run. */
-extern void cvg_stale_note_statement(const PlannedStmt *stmt);
+/* Record that a user's statement is about to run.  Returns whether it reads a tool's versions. */
+extern bool cvg_stale_note_statement(const PlannedStmt *stmt);
 
 /* Which statements of its transaction may have led to a command. */
 typedef enum CvgDecided

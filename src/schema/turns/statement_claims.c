@@ -28,6 +28,7 @@
 #include "node/backend/replica_role.h"
 #include "node/backend/scope.h"
 #include "node/catalog/terms.h"
+#include "node/catalog/tool_tables.h"
 #include "node/guc.h"
 #include "node/shmem/turn_state.h"
 #include "parser/parse_type.h"
@@ -45,6 +46,7 @@
 #include "schema/turns/stale_reads.h"
 #include "schema/turns/statement_claims.h"
 #include "schema/turns/statement_locks.h"
+#include "schema/turns/tool_lock.h"
 #include "schema/turns/turn.h"
 #include "steps.h"
 #include "storage/log/attach.h"
@@ -343,6 +345,7 @@ cvg_migration_prepare(Node *stmt, const char *text, bool nested)
 		cvg_background_await(stmt, text, !nested);
 	if (cvg_command_is_private(stmt))
 		return;
+	cvg_tool_lock_claim();
 	is_own_transaction = !nested && !IsTransactionBlock();
 	digest = cvg_command_digest(text);
 
@@ -387,9 +390,29 @@ cvg_migration_touched(List *touches)
 	await_claims(0);
 }
 
+/* Is it the table of a migration tool, and does writing it make this transaction a migration? */
+static bool
+is_shared_table_of_tool(Oid relid)
+{
+	return cvg_is_migration_table(relid) && cvg_sends_commands() &&
+		OidIsValid(cvg_registered_root(relid)) && !cvg_acts_as_replica();
+}
+
+/* Return such a table among those of these locks (CvgRelationLock *), or InvalidOid. */
+static Oid
+locked_table_of_tool(List *locks)
+{
+	foreach_ptr(CvgRelationLock, lock, locks)
+	{
+		if (is_shared_table_of_tool(lock->relid) && may_lock(lock->relid))
+			return lock->relid;
+	}
+	return InvalidOid;
+}
+
 /*
  * Utility hook step: in a migration, get the holds for a LOCK TABLE or TRUNCATE before it runs.
- * Outside one, remember its tables as locked early.
+ * Outside one, remember its tables as locked early.  It begins one if it names a tool's table.
  */
 void
 cvg_statement_claims_utility(CvgUtility *u)
@@ -398,13 +421,22 @@ cvg_statement_claims_utility(CvgUtility *u)
 	bool		is_lock = IsA(stmt, LockStmt) && ((LockStmt *) stmt)->mode >= ShareLock;
 	List	   *locks = (is_lock || IsA(stmt, TruncateStmt)) && cvg_sends_commands() ?
 		cvg_command_locks(stmt) : NIL;
+	Oid			tools = locked_table_of_tool(locks);
 	bool		begins = is_lock && locks != NIL && !cvg_has_turn() &&
 		is_second_try(cvg_db(), locks) && begin_migration();
 
+	if (IsA(stmt, TruncateStmt) || (IsA(stmt, CopyStmt) && ((CopyStmt *) stmt)->is_from))
+		cvg_tool_lock_claim();
+	if (OidIsValid(tools))
+		(void) begin_migration();
 	if (cvg_has_turn() && claim_locks(locks, false))
 		await_claims(is_lock && ((LockStmt *) stmt)->nowait ? CVG_AWAIT_NOWAIT : 0);
 	if (begins)
 		cvg_stale_check(CVG_DECIDED_BEFORE, 0, NIL);
+
+	/* after a lock, the tool reads its versions anew */
+	if (OidIsValid(tools) && !is_lock)
+		cvg_stale_check_table(tools);
 	foreach_ptr(CvgRelationLock, lock, cvg_has_turn() ? NIL : locks)
 		remember_table(&locked_early, lock->relid);
 	cvg_utility_go_on(u);
@@ -490,10 +522,19 @@ writes_table_of_tool(const PlannedStmt *stmt)
 	if (likely(ordinary[relid % lengthof(ordinary)] == relid))
 		return false;
 	if (cvg_is_migration_table(relid))
-		return cvg_sends_commands() && OidIsValid(cvg_registered_root(relid)) &&
-			!cvg_acts_as_replica();
+		return is_shared_table_of_tool(relid);
 	ordinary[relid % lengthof(ordinary)] = relid;
 	return false;
+}
+
+/* Does the statement write to a replicated table, other than a tool's lock or settings? */
+static bool
+writes_step_or_record(const PlannedStmt *stmt)
+{
+	Oid			relid = stmt->resultRelations != NIL ? written_table(stmt) : InvalidOid;
+
+	return OidIsValid(relid) && OidIsValid(cvg_registered_root(relid)) &&
+		(!cvg_is_migration_table(relid) || cvg_is_version_table(relid));
 }
 
 /* Note what a statement reads, and claim the table of a migration tool that it writes. */
@@ -504,7 +545,10 @@ cvg_statement_claims_executor_start(CvgExecution *e)
 
 	if (cvg_replicate_ddl && (e->eflags & EXEC_FLAG_EXPLAIN_ONLY) == 0 && !is_internal())
 	{
-		cvg_stale_note_statement(stmt);
+		if (unlikely(cvg_stale_note_statement(stmt)))
+			cvg_tool_lock_find();
+		if (unlikely(cvg_tool_lock_is_due) && writes_step_or_record(stmt))
+			cvg_tool_lock_claim();
 		if (unlikely(writes_table_of_tool(stmt)))
 		{
 			Oid			relid = written_table(stmt);

@@ -69,6 +69,9 @@
 /* How long we wait once the apply of changes here waits for one of our own locks. */
 #define BLOCKED_MS		1000
 
+/* How long we wait for another migrator with CVG_AWAIT_BRIEFLY. */
+#define BRIEFLY_MS		2000
+
 #define LOOK_AGAIN_MS	20
 
 /* The one reason to pass a member over that converge.max_absence can excuse. */
@@ -113,7 +116,8 @@ typedef enum Outcome
 	ALL_CLEAR,					/* every node has agreed or is passed over */
 	ATTEMPT_FAILED,				/* some node cannot put its holds now */
 	REQUEUED,					/* we are to take a new ticket, to break a deadlock */
-	BLOCKED_BY_US				/* our own locks block entries that we wait for */
+	GIVEN_UP					/* our own locks block entries that we wait for; or the caller
+								 * would wait no longer for another migrator */
 } Outcome;
 
 /* Is this a wait for another migration or transaction, rather than for the network or a backlog? */
@@ -479,12 +483,15 @@ look_at_nodes(Wait *w)
 		if (a->why_absent == NULL && is_blocked &&
 			(a->what == CVG_TURN_ARRIVAL || a->what == CVG_TURN_MIGRATION) &&
 			!give_up_on_arrival(w, a))
-			return BLOCKED_BY_US;
+			return GIVEN_UP;
 		if (a->why_absent != NULL || (a->what == CVG_TURN_CLEAR && !awaits_unrelated(w, node)))
 			continue;
 		outcome = outcome == ALL_CLEAR ? GOES_ON : outcome;
 		if (a->what == CVG_TURN_CLEAR)
 			continue;
+		if ((w->await->options & CVG_AWAIT_BRIEFLY) && a->what == CVG_TURN_OTHER &&
+			cvg_has_passed(a->since, GetCurrentTimestamp(), BRIEFLY_MS))
+			return GIVEN_UP;
 		check_timeout(w, a);
 		relevant = more_relevant(relevant, a);
 		if (w->attempt_ms != 0 && spoils_attempt(w, a))
@@ -576,10 +583,7 @@ count_lags(Wait *w, int limit_ms)
 	return longest;
 }
 
-/*
- * Run rounds until the claims can be granted, and return true.  Returns false if we give up because
- * of our own locks.
- */
+/* Run rounds until the claims can be granted, and return true.  Returns false if we give up. */
 static bool
 run_rounds(Wait *w, MemoryContext scratch)
 {
@@ -594,7 +598,7 @@ run_rounds(Wait *w, MemoryContext scratch)
 		Outcome		outcome = run_round(w, is_ready ? attempt_ms : 0, is_ready ? 0 : pause_ms,
 										scratch);
 
-		if (outcome == BLOCKED_BY_US || (outcome == ALL_CLEAR && !w->await->needs_holds))
+		if (outcome == GIVEN_UP || (outcome == ALL_CLEAR && !w->await->needs_holds))
 			return outcome == ALL_CLEAR;
 		if (outcome == ALL_CLEAR && is_ready)
 		{

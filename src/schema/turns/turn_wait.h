@@ -19,6 +19,7 @@
 #define CVG_AWAIT_NOWAIT		0x04	/* ERROR at once if a lock is in the way */
 #define CVG_AWAIT_MAY_FAIL		0x08	/* return false if our own locks keep rows from arriving */
 #define CVG_AWAIT_QUIETLY		0x10	/* the caller deals with nodes that are passed over */
+#define CVG_AWAIT_BRIEFLY		0x20	/* return false if another migrator does not end soon */
 
 /* What a migrator has learned about how quickly the nodes answer; kept between its waits. */
 typedef struct CvgPace
@@ -47,8 +48,9 @@ typedef struct CvgAwait
 
 /*
  * Wait until each node has agreed to the pending claims or has been passed over; the caller then
- * grants them.  Returns false only with CVG_AWAIT_MAY_FAIL.  ERROR at lock_timeout, in a deadlock,
- * or if too many members are passed over for converge.ddl_consistency.
+ * grants them.  Returns false only with CVG_AWAIT_MAY_FAIL or CVG_AWAIT_BRIEFLY.  ERROR at
+ * lock_timeout, in a deadlock, or if too many members are passed over for
+ * converge.ddl_consistency.
  */
 extern bool cvg_await_nodes(CvgAwait *await);
 

@@ -1,4 +1,4 @@
-# Only one side of a split network may run a migration that writes rows.
+# Only one side of a split network may deploy: record a migration, or run one that writes rows.
 use strict;
 use warnings;
 use Group;
@@ -10,6 +10,13 @@ my $g = Group->new(
 my ($london, $paris, $bath) = map { $g->database($_, 'OWNER shop') } qw(london paris bath);
 $london->sql(
 	q{SET ROLE shop; CREATE TABLE schema_migrations (version int PRIMARY KEY);
+	CREATE TABLE alembic_version (version_num text PRIMARY KEY);
+	INSERT INTO alembic_version VALUES ('a');
+	CREATE TABLE knex_migrations_lock (index int PRIMARY KEY, is_locked int);
+	CREATE TABLE ar_internal_metadata (key text PRIMARY KEY, value text);
+	CREATE TABLE version (version int PRIMARY KEY, cron_on timestamptz, label text);
+	INSERT INTO version VALUES (1); CREATE TABLE nothing (id int PRIMARY KEY);
+	CREATE SCHEMA own; CREATE TABLE own.schema_migrations (version int PRIMARY KEY);
 	CREATE TABLE item (id int PRIMARY KEY, n int); INSERT INTO item VALUES (1, 40);
 	CREATE TABLE pair (id int PRIMARY KEY, x int, y int); INSERT INTO pair VALUES (1, 1, 1);
 	CREATE TABLE cache (id int PRIMARY KEY); INSERT INTO cache VALUES (1);
@@ -19,6 +26,7 @@ $london->sql(
 	CREATE FUNCTION keep() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NEW; END';
 	CREATE TRIGGER keep BEFORE INSERT ON item FOR EACH ROW EXECUTE FUNCTION keep()});
 $g->create('london');
+$london->sql(q{SELECT converge.make_local('own.schema_migrations')});
 $g->join('paris', 'london');
 $g->wait_converged;
 
@@ -29,7 +37,7 @@ sub refused_ok
 	my ($node, $sql, $missed, $what) = @_;
 	local $Test::Builder::Level = $Test::Builder::Level + 1;
 	return $node->fails_ok(migration($sql), '55000',
-		qr/writes rows of table .* without node "$missed".*ddl_consistency to "one"/s, $what);
+		qr/migration .* without node "$missed".*ddl_consistency = 'one'.*PGOPTIONS=/s, $what);
 }
 
 sub allowed_ok
@@ -40,7 +48,7 @@ sub allowed_ok
 	return is($rc, 0, $what) || diag $said;
 }
 
-# --- two nodes: the first name may ----------------------------------------------------------------
+# --- two nodes: the one that leads may ------------------------------------------------------------
 my $stock = 'CREATE TABLE stock (id int PRIMARY KEY, n converge.counter);
 	INSERT INTO stock SELECT id, n FROM item';
 my $version = 'INSERT INTO schema_migrations VALUES';
@@ -48,7 +56,18 @@ $g->pause;
 my %refused = (
 	'filling a new table' => $stock,
 	'filling a table that is then renamed' => "$stock; ALTER TABLE stock RENAME TO stock2",
-	'CREATE TABLE AS' => 'CREATE TABLE copied AS SELECT id, n FROM item',
+	'filling a copy without rows' =>
+	  'CREATE TABLE copied AS TABLE item WITH NO DATA; INSERT INTO copied TABLE item',
+	'filling a new table beside a local table of a tool' =>
+	  'CREATE TABLE own.t (id int PRIMARY KEY); INSERT INTO own.t VALUES (1)',
+	'a column with random values' => 'ALTER TABLE old ADD t uuid DEFAULT gen_random_uuid()',
+	'a column with timed UUIDs' => 'ALTER TABLE old ADD t uuid DEFAULT converge.uuid7()',
+	'DDL that a tool records' => "CREATE TABLE empty (id int PRIMARY KEY); $version (2)",
+	'a record without a step' => "$version (2)",
+	'a version that is replaced' => q{UPDATE alembic_version SET version_num = 'b'},
+	'a version that is changed' => q{UPDATE version SET label = 'b'},
+	'a version that is written anew' => "TRUNCATE schema_migrations; $version (2)",
+	'rows beside a version that is deleted' => 'DELETE FROM alembic_version; DELETE FROM item',
 	'filling a new column' => 'ALTER TABLE item ADD m int; UPDATE item SET m = n',
 	'filling a column before it is altered' =>
 	  'UPDATE item SET n = n + 1; ALTER TABLE item ALTER n SET NOT NULL',
@@ -66,9 +85,28 @@ my %refused = (
 refused_ok($paris, $refused{$_}, 'london', "$_ is refused on one side") for sort keys %refused;
 
 my @allowed = (
-	'DDL that a tool records' => "CREATE TABLE empty (id int PRIMARY KEY); $version (2)",
-	'a column with a default' =>
-	  "ALTER TABLE old ADD t uuid DEFAULT gen_random_uuid(); $version (3)",
+	'a column with a default' => 'ALTER TABLE old ADD at timestamptz DEFAULT now()',
+	'a random default without rows' => 'ALTER TABLE nothing ADD t uuid DEFAULT gen_random_uuid()',
+	'a random column that is rolled back' =>
+	  'SAVEPOINT s; ALTER TABLE old ADD t uuid DEFAULT gen_random_uuid(); ROLLBACK TO s',
+	'CREATE TABLE AS' =>
+	  'CREATE TABLE copied AS SELECT id, n FROM item; INSERT INTO copied VALUES (0, 0)',
+	'SELECT INTO' => 'SELECT id INTO copied2 FROM item',
+	'the lock of a tool' => 'INSERT INTO knex_migrations_lock VALUES (1, 0);
+		UPDATE knex_migrations_lock SET is_locked = 1',
+	'the settings of a tool' => q{INSERT INTO ar_internal_metadata VALUES ('environment', 'x')},
+	'the time in the table of a tool' => 'UPDATE version SET cron_on = now()',
+	'a version that stays' => q{INSERT INTO version VALUES (1) ON CONFLICT DO NOTHING;
+		UPDATE alembic_version SET version_num = 'a';
+		INSERT INTO version VALUES (1) ON CONFLICT (version) DO UPDATE SET version = 1},
+	'a record in a local table' => 'INSERT INTO own.schema_migrations VALUES (1)',
+	'the sign-up of a tenant' => 'INSERT INTO cache VALUES (7); CREATE SCHEMA acme;
+		CREATE TABLE acme.schema_migrations (version int PRIMARY KEY);
+		INSERT INTO acme.schema_migrations VALUES (1);
+		CREATE TABLE acme.account (id int PRIMARY KEY); INSERT INTO acme.account VALUES (1)',
+	'the next migration of that tenant' => 'SELECT FROM acme.schema_migrations;
+		CREATE TABLE acme.role (id int PRIMARY KEY); INSERT INTO acme.role VALUES (1);
+		INSERT INTO acme.schema_migrations VALUES (2)',
 	'a new table beside an ordinary write' =>
 	  'CREATE TABLE tenant (id int PRIMARY KEY); INSERT INTO item VALUES (2, 0)',
 	'a new column beside an update of another' =>
@@ -89,19 +127,44 @@ my @allowed = (
 	'a load without triggers' =>
 	  'ALTER TABLE item DISABLE TRIGGER keep; INSERT INTO item VALUES (5, 0)',
 	'reloading a table' => 'TRUNCATE cache; INSERT INTO cache VALUES (2)',
-	'a TRUNCATE that a tool records' => "TRUNCATE cache; $version (4)",
-	'a write that is rolled back' =>
-	  "$version (5); SAVEPOINT s; UPDATE item SET n = 0; ROLLBACK TO s",
-	'an update of no rows' => "$version (6); UPDATE item SET n = 0 WHERE id < 0",
+	'a record that is rolled back' => "SAVEPOINT s; $version (5); ROLLBACK TO s",
+	'a new column beside an update of no rows' =>
+	  'ALTER TABLE item ADD unused int; UPDATE item SET unused = 0 WHERE id < 0',
 	'overruling' => "SET LOCAL converge.ddl_consistency = one; $version (7); DELETE FROM old");
 while (my ($what, $sql) = splice @allowed, 0, 2)
 {
 	allowed_ok($paris, $sql, "$what is allowed on that side");
 }
 allowed_ok($london, $stock, 'the other side fills a new table');
+
+# both sides sign up a tenant, and make a copy, under one name
+allowed_ok(
+	$_, 'CREATE SCHEMA both_sides; CREATE TABLE both_sides.account (id int PRIMARY KEY);
+	INSERT INTO both_sides.account VALUES (1)', 'a tenant signs up on ' . $_->name
+) for $london, $paris;
+$_->sql(migration('CREATE TABLE export AS SELECT 1 AS n')) for $london, $paris;
 $g->resume;
 $g->converged_ok('the nodes meet again', qw(item pair stock sale cache old schema_migrations));
 is($paris->sql('SELECT n FROM stock'), '40', 'the stock counts once');
+my $twice = q{FROM converge.diagnostics WHERE code = 'migration_rows_twice'};
+for my $node ($london, $paris)
+{
+	is( $node->sql(
+			"SELECT string_agg(subject, ', ' ORDER BY subject) $twice AND finding ~ 'created and'"),
+		'table both_sides.account, table export',
+		'check() names the tables that both sides have created and filled, on ' . $node->name);
+	$node->sql($node->sql("SELECT substring(what_to_do FROM 'DELETE FROM .*') $twice"));
+	is($node->sql("SELECT count(*) $twice"), '0', 'its hint dismisses the finding');
+}
+
+# the tenant's table of versions is older than the next cut
+$g->wait_converged;
+$g->pause;
+refused_ok(
+	$paris, 'INSERT INTO acme.schema_migrations VALUES (3); CREATE TABLE acme.t ()',
+	'london', 'a table of a tool counts once the other side has it');
+$g->resume;
+$g->wait_converged;
 
 my $next = 10;
 sub backfill { return "UPDATE item SET n = n + 1 WHERE id = 1; $version (" . $next++ . ')' }
@@ -117,6 +180,21 @@ $session->query('COMMIT');
 is(($session->query('\echo :LAST_ERROR_SQLSTATE'))[0], '55000', 'a later split is noticed too');
 $session->quit;
 $g->resume;
+
+# --- a node that may be away ----------------------------------------------------------------------
+$paris->sql(q{ALTER DATABASE paris SET converge.max_absence = 'london=14d'});
+$london->wait_for(
+	q{SELECT about ->> 'away' FROM converge.peer_facts
+	WHERE node_name = 'paris' AND (SELECT count(*) FROM converge.check()) > 0}, '["london"]');
+$g->pause;
+allowed_ok($paris, backfill(), 'a node that may be away does not count');
+refused_ok($london, backfill(), 'paris', 'nor does it count for itself, if only its peer says so');
+$g->resume;
+$paris->sql('ALTER DATABASE paris RESET converge.max_absence');
+$london->wait_for(
+	q{SELECT about ->> 'away' FROM converge.peer_facts
+	WHERE node_name = 'paris' AND (SELECT count(*) FROM converge.check()) > 0}, '[]');
+$g->wait_converged;
 
 # --- a node behind NAT has the first name ---------------------------------------------------------
 $_->sql("SELECT converge.grant_peer('courier')") for $london, $paris;

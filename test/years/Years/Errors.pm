@@ -79,7 +79,7 @@ sub is_expected
 	return $task->{leaving} if $task->{message} =~ /\b(is leaving|has left)\b/;
 	return $task->{node}{restored} if $task->{message} =~ /until this node has caught up/;
 
-	# a job that fills a new table is a migration, which only one side of a split network may run
+	# only one side of a split network may fill a new table in the schema of the tool's table
 	return 1 if $task->{kind} eq 'report' && $task->{message} =~ /writes rows .* without node/;
 	return suits_migration($task, @migrations) if $task->{role} eq 'migration';
 	return any { can_deadlock($task, $_) } @migrations if $task->{sqlstate} eq '40P01';

@@ -779,12 +779,12 @@ sub do_expel
 # Start the tool on these nodes at once, and return its tasks when they have ended.
 sub run_tool
 {
-	my ($self, $name, $lock_timeout, $seconds, @nodes) = @_;
+	my ($self, $name, $lock_timeout, $settings, @nodes) = @_;
 	my $site = $self->{site};
 	my @tasks = map {
 		+{
 			%{ Years::Migrations::task($name, $self->{version} + 1, $lock_timeout) },
-			settings => { statement_timeout => "${seconds}s" }
+			settings => $settings
 		}
 	} @nodes;
 	$site->{clients}->begin($site, $nodes[$_], 'migration', $tasks[$_])
@@ -800,7 +800,7 @@ sub run_tool
 
 # On one node, or on two at once, and with a lock_timeout if the last word is one.  Migrations come
 # in order: a node must have had the earlier ones.  One that loses a deadlock or gives up is tried
-# again.
+# again.  If a single node may not record it, the operator overrules that, as no other will run it.
 sub do_migrate
 {
 	my ($self, $name, @nodes) = @_;
@@ -816,12 +816,18 @@ sub do_migrate
 	  $self->seconds +
 	  ($site->{obstacles}->count ? $Years::Obstacles::SECONDS : 0) +
 	  ((any { $_->{frozen} } $site->present) ? $Years::Waits::NOTICE_SECONDS : 0);
+	my %settings = (statement_timeout => "${seconds}s");
 	my @tasks;
 	$site->wait_for(
 		$seconds,
 		sub {
 			$site->let_time_pass if @tasks;
-			@tasks = $self->run_tool($name, $lock_timeout, $seconds, @nodes);
+			@tasks = $self->run_tool($name, $lock_timeout, {%settings}, @nodes);
+			if (@nodes == 1 && ($tasks[0]{message} // '') =~ /cannot record a migration/)
+			{
+				$settings{'converge.ddl_consistency'} = 'one';
+				@tasks = $self->run_tool($name, $lock_timeout, {%settings}, @nodes);
+			}
 			return (any { $_->{status} eq 'ok' } @tasks)
 			  || !any { $_->{sqlstate} =~ /^(55P03|40P01)$/ } @tasks;
 		});

@@ -73,18 +73,24 @@ WHERE i.inhdetachpending
 -- needs: converge.conflict_log
 SELECT 'warn' AS level,
     format('table %s', l.relid::regclass) AS subject,
-    format('node "%s" has run the same migration, so the rows that it inserted may exist twice%s',
+    format(CASE WHEN bool_or(l.conflict_type = 'created_twice')
+            THEN 'node "%s" has also created and filled it, so the rows of both are in one table, '
+                'and may exist twice%s'
+            ELSE 'node "%s" has run the same migration, so the rows that it inserted may exist '
+                'twice%s' END,
         split_part(l.origin, '~', 1),
         CASE WHEN has_table_privilege(l.relid, 'SELECT') AND NOT row_security_active(l.relid)
-            THEN ': ' || converge_internal.some_of(array_agg(coalesce(l.key,
-                l.remote_row)::text)) END)
+                AND bool_or(l.conflict_type = 'inserted_twice')
+            THEN ': ' || converge_internal.some_of(array_agg(coalesce(l.key, l.remote_row)::text)
+                FILTER (WHERE l.conflict_type = 'inserted_twice')) END)
         AS finding,
-    'See converge.conflicts (conflict_type "inserted_twice"). Delete the surplus rows on one node, '
+    'See converge.conflicts (conflict_type "inserted_twice"); rows with equal keys were merged. '
+        || 'Delete the surplus rows on one node, '
         || format('then dismiss this finding with DELETE FROM converge.conflict_log '
-            || 'WHERE relid = %s AND conflict_type = %L;', l.relid, 'inserted_twice') AS hint,
+            || 'WHERE relid = %s AND conflict_type LIKE %L;', l.relid, '%twice') AS hint,
     NULL AS command
 FROM converge.conflict_log l JOIN pg_class c ON c.oid = l.relid
-WHERE l.conflict_type = 'inserted_twice'
+WHERE l.conflict_type IN ('inserted_twice', 'created_twice')
 GROUP BY l.relid, l.origin;
 
 -- A node names the client at the end of its own lock waits (node/sql/wait_causes.h).  If that is a
