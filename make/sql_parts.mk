@@ -75,6 +75,7 @@ SQL_PARTS += src/schema/ids/colliding_keys.sql
 SQL_PARTS += src/group/members/undumped.sql
 SQL_PARTS += src/shards/regions.sql
 SQL_PARTS += src/api/ddl/local_migrations.sql
+SQL_PARTS += src/api/check/leader.sql
 SQL_PARTS += src/api/check/facts.sql
 SQL_PARTS += src/api/check/repeated_migrations.sql
 SQL_PARTS += src/api/group/group.sql

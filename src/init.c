@@ -73,7 +73,8 @@ static CvgDbArea *const db_areas[] = {
 	&cvg_origins_area, &cvg_ownlog_area, &cvg_past_area, &cvg_peers_area, &cvg_quarantine_area,
 	&cvg_read_repairs_area, &cvg_stamps_area, &cvg_turn_area, &cvg_key_filters_area,
 	&cvg_activity_area, &cvg_renumbering_area, &cvg_refreshes_area, &cvg_wishes_area,
-	&cvg_view_waits_area, &cvg_standby_area, &cvg_lags_area, &cvg_lead_area
+	&cvg_view_waits_area, &cvg_standby_area, &cvg_lags_area, &cvg_lead_area,
+	&cvg_job_takers_area
 };
 
 void

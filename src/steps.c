@@ -343,6 +343,8 @@ static const CvgExecutorStep executor_run[] = {
 	{cvg_shard_session_executor_run, CVG_ON_SHARDS},
 	/* says who has a value that is globally unique */
 	{cvg_guarded_executor_run, CVG_ON_WRITE},
+	/* notes who takes rows with SKIP LOCKED, for check() */
+	{cvg_job_takers_executor_run, CVG_ALWAYS},
 	/* keeps nested statements from waiting again */
 	{cvg_levels_executor_run, CVG_ALWAYS},
 	{NULL}

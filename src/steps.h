@@ -235,6 +235,7 @@ extern void cvg_levels_executor_start(CvgExecution *e);
 extern CVG_HOT void cvg_lasting_snapshots_executor_start(CvgExecution *e);
 extern void cvg_own_statements_executor_start(CvgExecution *e);
 extern void cvg_guarded_executor_run(CvgExecution *e);
+extern CVG_HOT void cvg_job_takers_executor_run(CvgExecution *e);
 extern CVG_HOT void cvg_levels_executor_run(CvgExecution *e);
 extern void cvg_statement_claims_executor_finish(CvgExecution *e);
 extern void cvg_stamp_executor_finish(CvgExecution *e);

@@ -23,7 +23,7 @@ SQL
 )
 
 # CREATE VIEW converge.x AS ...;  becomes  x AS (...),  except for those that get a stand-in below.
-stand_ins='tables replicated strategies conflicted_columns numbering_columns own_numbers guards nodes refused_tables seen_statements'
+stand_ins='tables replicated strategies conflicted_columns numbering_columns own_numbers guards nodes refused_tables seen_statements leader_defaults'
 views=$(rules |
 	awk -v stand_ins="$stand_ins" '
 	/^CREATE VIEW converge(_internal)?\.[a-z_]+ AS/ { name = $3; sub(/^[a-z_]+\./, "", name); names[++n] = name; sub(/^CREATE VIEW [^ ]+ AS/, ""); open = 1 }
@@ -47,6 +47,7 @@ own_numbers(total) AS (SELECT 0 WHERE false),
 guards(table_name, index_name) AS (SELECT 'x', 'x' WHERE false),
 nodes(voter) AS (SELECT false),
 refused_tables(relid, message, hint) AS (SELECT 0::oid, '', '' WHERE false),
+leader_defaults(role, asks) AS (SELECT '', false WHERE false),
 seen_statements(query) AS (${statements:-SELECT '' WHERE false}),
 $views
 lines AS (

@@ -14,6 +14,7 @@
 #include "node/catalog/roster.h"
 #include "node/peer/conninfo.h"
 #include "node/peer/peer_list.h"
+#include "storage/log/attach.h"
 
 /*
  * Return the end of a sentence on why a node cannot lead, or NULL.  "member" is NULL for this one.
@@ -74,4 +75,12 @@ cvg_candidates(CvgDb *db)
 	}
 	list_sort(candidates, compare_names);
 	return candidates;
+}
+
+/* converge_internal.can_lead(): is this node a candidate? */
+CVG_FUNCTION(can_lead)
+{
+	CvgDb	   *db = cvg_db();
+
+	PG_RETURN_BOOL(cvg_candidate_problem(db, db->node_name) == NULL);
 }

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * leader.h
- *	  What the files of this folder offer to one another, and to init.c and forget_peer().
+ *	  What the files of this folder offer to one another, and to init.c and the folder api.
  *
  * core/leader/appointment.h has the rules and the terms, and node/shmem/lead.h the shared state.
  * Lengths of time are in microseconds.
@@ -163,8 +163,18 @@ extern char *cvg_await_serving(CvgDb *db, const CvgAppointment *ours);
 /* Define the setting converge.require_leader. */
 extern void cvg_leader_define(void);
 
+/* Does this session ask for the leader? */
+extern bool cvg_asks_for_leader(void);
+
 /* See CvgLeadCalls.spare. */
 extern void cvg_lead_spare(bool is_spared);
+
+/* ---- job_takers.c ---- */
+
+extern CvgDbArea cvg_job_takers_area;
+
+/* Stop watching this session, which uses leases to keep its jobs apart from other nodes' jobs. */
+extern void cvg_job_takers_trust_session(void);
 
 /* ---- upkeep.c ---- */
 

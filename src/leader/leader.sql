@@ -18,7 +18,7 @@ REVOKE ALL ON FUNCTION converge.set_leader(text, boolean, interval) FROM PUBLIC;
 
 CREATE FUNCTION converge.lead(request bytea) RETURNS bytea
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'lead';
-COMMENT ON FUNCTION converge.lead(bytea) IS 'internal: what peers call to move the lead';
+COMMENT ON FUNCTION converge.lead(bytea) IS 'peer protocol: moving the lead';
 
 CREATE FUNCTION converge_internal.leadership(OUT leader text, OUT term bigint,
         OUT failover interval, OUT serves boolean, OUT is_leader boolean, OUT reason text)

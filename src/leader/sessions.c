@@ -92,6 +92,20 @@ asks(void)
 		!IsParallelWorker() && !IsLogicalWorker();
 }
 
+bool
+cvg_asks_for_leader(void)
+{
+	return asks();
+}
+
+/* converge_internal.leader_was_asked(): has a session asked here since the server's start? */
+CVG_FUNCTION(leader_was_asked)
+{
+	CvgDb	   *db = cvg_db_peek();
+
+	PG_RETURN_BOOL(db != NULL && cvg_db_lead_unlocked(db)->was_asked);
+}
+
 /* ----------------------------------------------------------------
  *		Admitting sessions
  * ----------------------------------------------------------------
@@ -168,6 +182,8 @@ admit(void)
 	bool		is_new = slot == NULL;
 	bool		is_in = false;
 
+	if (is_new && db != NULL)
+		cvg_db_lead_unlocked(db)->was_asked = true;
 	while (!is_in && is_served(db))
 	{
 		CvgLead    *lead = cvg_db_lead_unlocked(db);

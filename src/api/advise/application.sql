@@ -104,6 +104,19 @@ CREATE VIEW converge_internal.judged_tables AS
 COMMENT ON VIEW converge_internal.judged_tables IS
     'internal: tables that are or could be replicated';
 
+-- The roles that can log in and update a table.  "command" has their sessions ask for the leader,
+-- and "asks" says that they do so already.
+CREATE VIEW converge_internal.judged_writers AS
+    SELECT j.relid, COALESCE((SELECT d.asks FROM converge_internal.leader_defaults d
+            WHERE d.role IN ('', r.rolname) ORDER BY d.role = '' LIMIT 1), false) AS asks,
+        format('ALTER ROLE %I IN DATABASE %I SET converge.require_leader = on;', r.rolname,
+            current_database()) AS command
+    FROM converge_internal.judged_tables j JOIN pg_class c ON c.oid = j.relid
+        JOIN pg_roles r ON r.rolcanlogin AND (r.oid = c.relowner
+            OR NOT r.rolsuper AND has_table_privilege(r.oid, c.oid, 'UPDATE'));
+COMMENT ON VIEW converge_internal.judged_writers IS
+    'internal: the roles that may update a table, and whether they ask for the leader';
+
 CREATE VIEW converge_internal.refused_tables AS
     SELECT j.relid, o.message, concat_ws(' ', o.detail, o.hint) AS hint
     FROM converge_internal.judged_tables j, converge.obstacles(ARRAY[j."table"]) o

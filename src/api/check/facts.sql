@@ -129,6 +129,12 @@ CREATE VIEW converge_internal.own_facts AS
         'database', current_database(),
         'roles', (SELECT COALESCE(jsonb_agg(r), '[]') FROM converge_internal.own_roles r),
         'waits', converge_internal.own_waits(),
+        'asking', (SELECT jsonb_object_agg(d.role, d.asks)
+            FROM converge_internal.leader_defaults d),
+        'job_takers', (SELECT COALESCE(jsonb_agg(jsonb_build_object(
+                'name', r.name, 'role', t.role, 'asks', t.asks)), '[]')
+            FROM converge_internal.recent_job_takers t
+                JOIN converge_internal.replicated_names r USING (relid)),
         'subscribed', (SELECT COALESCE(jsonb_agg(DISTINCT r.name), '[]')
             FROM converge.subscribed_tables s
                 JOIN converge_internal.replicated_names r ON r.relid = s."table"),

@@ -207,6 +207,7 @@ static const struct
 	{"converge.new_schemas", lower_case, true, true},
 	{"converge.notify_channels", canonical_channels, true, true},
 	{"converge.replicate_ddl", canonical_bool, true, false},
+	{"converge.require_leader", canonical_bool, false, false},	/* see leader.sql */
 	{"converge.tombstone_retention", canonical_duration, true, true},
 	{"converge.topology", canonical_topology, true, true},
 };

@@ -243,6 +243,17 @@ put_verdict(StringInfo out)
 	return list.data;
 }
 
+/* Append a line that names the leader, if there is one. */
+static void
+put_leader(StringInfo out)
+{
+	if (cvg_sql("SELECT leader, CASE WHEN NOT serves THEN ', which does not serve' END,"
+				" CASE WHEN failover > '0' THEN format(' Another node takes over after %s s.',"
+				"  extract(epoch FROM failover)::float8) END"
+				" FROM converge.leadership WHERE leader IS NOT NULL", "") > 0)
+		put_row(out, 0, "<p class=\"quiet\">The leader is $1$2.$3</p>\n");
+}
+
 /* ---- Links of this node ---- */
 
 /*
@@ -706,6 +717,7 @@ CVG_FUNCTION(report)
 	put_row(&out, 0,
 			"<title>$1, $2</title>\n<body>\n<p class=\"quiet\">Node $1, database $3, $2</p>\n");
 	findings = put_verdict(&out);
+	put_leader(&out);
 	appendStringInfoString(&out, "<main>\n<div class=\"glance\">\n");
 	put_links(&out, node);
 	appendStringInfo(&out, "%s</div>\n", findings);

@@ -17,6 +17,7 @@
 #include "catalog/pg_type.h"
 #include "funcapi.h"
 #include "group/majority/listing.h"
+#include "leader/leader.h"
 #include "node/backend/result_rows.h"
 #include "node/backend/wait_event.h"
 #include "node/catalog/versions.h"
@@ -113,6 +114,7 @@ CVG_FUNCTION(lease)
 				 errmsg("lease duration must be between one second and one day"),
 				 errhint("To hold a lease for longer, call converge.lease() again before it "
 						 "expires.")));
+	cvg_job_takers_trust_session();
 	db = cvg_db();
 	held = cvg_own_lease(name);
 
@@ -141,6 +143,7 @@ CVG_FUNCTION(fence)
 	CvgTenure	held;
 
 	(void) cvg_db();
+	cvg_job_takers_trust_session();
 	held = cvg_own_lease(name);
 	if (!cvg_tenure_lasts(&held, cvg_boot_clock()))
 		ereport(ERROR,

@@ -410,7 +410,7 @@ CVG_FUNCTION(facts)
 				   "'away', $5::pg_catalog.jsonb))::pg_catalog.text "
 				   "FROM converge_internal.own_facts",
 				   "ssbss", cvg_own_definitions(), cvg_inbound_names(), cvg_stands_aside(db),
-				   is_for_branch ? "{roles,waits}" : "{}",
+				   is_for_branch ? "{roles,waits,asking,job_takers}" : "{}",
 				   is_for_branch ? "[]" : cvg_away_names(db));
 	facts.about = cvg_slice_cstring(MemoryContextStrdup(caller.mcxt, cvg_sql_text(0, 1)));
 	cvg_trusted_end(&caller);

@@ -30,6 +30,7 @@ typedef struct CvgLead
 	pg_atomic_uint64 reign;		/* counts from 1, and advances when one ends */
 	volatile bool is_holding_back;	/* new transactions wait for a switchover */
 	ConditionVariable changed;	/* signaled when one of those has changed */
+	volatile bool was_asked;	/* they set this; check() then misses a leader that is gone */
 
 	CvgLeadFacts facts;			/* cvg_lead_settle() sets "me", "reported" and "is_fit" */
 	bool		is_loaded;		/* facts.applied has been read since the server's start */

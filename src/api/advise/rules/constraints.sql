@@ -67,24 +67,35 @@ WHERE parent.on_delete IS DISTINCT FROM 'update_wins';
 SELECT 2 AS severity, j.relid, NULL AS column_name,
     'table looks like a job queue, and workers on two nodes can take the same job' AS finding,
     NULL AS detail,
-    'Row locks are local to a node. Run the workers only on the node that holds a '
-        || 'converge.lease(): see docs/applications/queues.md.' AS hint,
+    concat('Row locks are local to a node. Have the workers ask for the leader, or hold a ',
+        'converge.lease(): see docs/applications/queues.md.',
+        (SELECT E'\nFor the role of the workers, on every node:\n'
+                || string_agg(w.command, E'\n' ORDER BY w.command)
+            FROM converge_internal.judged_writers w WHERE w.relid = j.relid AND NOT w.asks))
+        AS hint,
     NULL AS command
 FROM converge_internal.judged_tables j
-WHERE (SELECT bool_or(a.attname
+WHERE ((SELECT bool_or(a.attname
             ~* '^(lock(ed)?_?(by|at|until|token|id)|(attempted|picked|claimed)_by|reserved_at)$')
             AND bool_or(a.attname
                 ~* '^((run|scheduled)_at|(max_)?attempts|priority|queue(_name)?|retry_?count)$')
         FROM pg_attribute a WHERE a.attrelid = j.relid)
     OR lower(j.relname) IN (SELECT lower(btrim(substring(m[1], '("[^"]+"|[\w$]+)$'), '"'))
         FROM converge_internal.seen_code s, regexp_matches(s.code,
-            '\mfrom\s+(?:only\s+)?((?:"[^"]+"|[\w.$])+)[^;]*\mskip\s+locked', 'gi') m);
+            '\mfrom\s+(?:only\s+)?((?:"[^"]+"|[\w.$])+)[^;]*\mskip\s+locked', 'gi') m))
+    AND (SELECT bool_and(w.asks) FROM converge_internal.judged_writers w WHERE w.relid = j.relid)
+        IS NOT TRUE;
 
 -- code: advisory_locks
 SELECT 2 AS severity, NULL::oid AS relid, NULL AS column_name,
     'application takes advisory locks, which are local to a node' AS finding,
     NULL AS detail,
-    'For a lock across all nodes, use converge.lease(): see docs/applications/queues.md.' AS hint,
+    concat('Have its sessions ask for the leader, or use converge.lease() instead: see ',
+        'docs/applications/queues.md.',
+        (SELECT E'\nFor the role that takes the locks, on every node:\n'
+                || string_agg(DISTINCT w.command, E'\n')
+            FROM converge_internal.judged_writers w WHERE NOT w.asks)) AS hint,
     NULL AS command
 WHERE EXISTS (SELECT FROM converge_internal.seen_code s
-    WHERE s.code ~* '\mpg_(try_)?advisory_(xact_)?lock\M');
+    WHERE s.code ~* '\mpg_(try_)?advisory_(xact_)?lock\M')
+    AND (SELECT bool_and(w.asks) FROM converge_internal.judged_writers w) IS NOT TRUE;
