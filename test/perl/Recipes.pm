@@ -3,7 +3,8 @@
 #   my $recipes = Recipes->new([ $paris_port, $london_port ]);
 #   $recipes->ask('libpq', $sql);          # the first value, or the error
 #
-# The clients are libpq, JDBC, HAProxy and pgbouncer.  They log in as the owner, to "shop".
+# The clients are libpq, JDBC, HAProxy and pgbouncer.  They log in as the owner, to "shop".  With
+# the option "leader" they follow the recipes for the leader, and all keep their connections.
 package Recipes;
 
 use strict;
@@ -14,6 +15,9 @@ use PostgreSQL::Test::Utils;
 
 my $DRIVER = '/usr/share/java/postgresql.jar';
 my @running;
+
+# The heading after which recipes are looked up.
+our $SECTION = 'libpq';
 
 END
 {
@@ -42,7 +46,8 @@ sub recipe
 {
 	my ($start, %replace) = @_;
 	my $manual = slurp_file("$ENV{TESTDIR}/docs/operations/clients.md");
-	my ($text) = $manual =~ /^```\n(\Q$start\E.*?)\n```/ms or die "no recipe: $start\n";
+	my ($text) = $manual =~ /^## \Q$SECTION\E\n.*?^```\n(\Q$start\E.*?)\n```/ms
+	  or die "no recipe: $start\n";
 	$text =~ s/\Q$_\E/$replace{$_}/g or die "the recipe lacks $_\n" for keys %replace;
 	return $text;
 }
@@ -55,10 +60,11 @@ sub run_beside
 	return $running[-1];
 }
 
-# Starts HAProxy and pgbouncer.  The option "inter" has HAProxy check more often than by default.
-sub new
+# Starts HAProxy, and returns its port.  The option "inter" has it check more often than by default.
+sub start_haproxy
 {
-	my ($class, $ports, %options) = @_;
+	my ($ports, %options) = @_;
+	local $SECTION = $options{leader} ? 'Finding the leader' : $SECTION;
 	my $dir = PostgreSQL::Test::Utils::tempdir_short();
 	my $balancer = PostgreSQL::Test::Cluster::get_free_port();
 	my ($lines) = run_command([ 'bash', '-c', "bash $ENV{TESTDIR}/" . recipe('examples/') ]);
@@ -77,6 +83,17 @@ defaults
     default-server inter @{[ $options{inter} // '2s' ]}
 $listen
 END
+	run_beside([ program('haproxy'), '-db', '-f', "$dir/haproxy" ], '<', \undef);
+	return $balancer;
+}
+
+# Starts HAProxy and pgbouncer.
+sub new
+{
+	my ($class, $ports, %options) = @_;
+	local $SECTION = $options{leader} ? 'Finding the leader' : $SECTION;
+	my $dir = PostgreSQL::Test::Utils::tempdir_short();
+	my $balancer = start_haproxy($ports, %options);
 	append_to_file("$dir/users", qq{"$Converge::owner" ""\n});
 	append_to_file("$dir/pgbouncer", <<"END");
 @{[ recipe('[databases]', 'port=5000' => "port=$balancer") ]}
@@ -85,10 +102,10 @@ auth_type = trust
 auth_file = $dir/users
 pool_mode = transaction
 END
-	run_beside([ program('haproxy'), '-db', '-f', "$dir/haproxy" ], '<', \undef);
 	run_beside([ program('pgbouncer'), '-q', "$dir/pgbouncer" ], '<', \undef);
 	my $hosts = '127.0.0.1,127.0.0.1 port=' . join ',', @$ports;
 	return bless {
+		all_keep => $options{leader},
 		libpq => recipe('host=', 'paris,london' => $hosts),
 		JDBC => recipe('jdbc:', 'paris,london' => join ',', map { "127.0.0.1:$_" } @$ports),
 		HAProxy => recipe('host=', 'paris,london' => "127.0.0.1 port=$balancer"),
@@ -97,19 +114,24 @@ END
 }
 
 # Sends a statement, and returns a function that gives the answer, or undef while there is none.
-# JDBC keeps its connection; the others make a new one.
+# JDBC keeps its connection; the others make a new one, unless all keep theirs.
 sub send_by
 {
 	my ($self, $client, $sql) = @_;
 	my ($run, $said) = (undef, \(my $own = ''));
-	if ($client eq 'JDBC')
+	my $keeps = $client eq 'JDBC' || $self->{all_keep};
+	if ($keeps)
 	{
-		my $program = "$ENV{TESTDIR}/test/apps/drivers/Orders.java";
-		@$self{qw(to from)} = ("$sql\n", '');
-		$run = $self->{java} //=
-		  run_beside([ 'java', '-cp', $DRIVER, $program, $self->{JDBC}, $Converge::owner ],
-			\$self->{to}, \$self->{from});
-		$said = \$self->{from};
+		my $programs = "$ENV{TESTDIR}/test/apps/drivers";
+		my @command =
+		  $client eq 'JDBC'
+		  ? ('java', '-cp', $DRIVER, "$programs/Orders.java")
+		  : ($^X, "$programs/orders.pl");
+		my $pipes = $self->{pipes}{$client} //= {};
+		@$pipes{qw(to from)} = ("$sql\n", '');
+		$run = $pipes->{run} //= run_beside([ @command, $self->{$client}, $Converge::owner ],
+			\$pipes->{to}, \$pipes->{from});
+		$said = \$pipes->{from};
 	}
 	else
 	{
@@ -120,7 +142,7 @@ sub send_by
 	$run->pump_nb;
 	return sub {
 		$run->pump_nb if $run->pumpable;
-		return if $client eq 'JDBC' ? $$said !~ /\n/ : $run->pumpable;
+		return if $keeps ? $$said !~ /\n/ : $run->pumpable;
 		return $$said =~ s/\n\z//r;
 	};
 }

@@ -2,19 +2,7 @@
 # packets, and yet may run a long query.  All of it runs in a network namespace of its own.
 use strict;
 use warnings;
-
-# The modules open files and choose ports, so this comes first.
-BEGIN
-{
-	my @unshare = qw(unshare --user --map-current-user --keep-caps --net);
-	if (!$ENV{IN_NAMESPACE} && system("@unshare true 2>/dev/null") == 0)
-	{
-		local $ENV{IN_NAMESPACE} = 1;
-		local $ENV{PATH} = "$ENV{PATH}:/usr/sbin";
-		exec @unshare, 'sh', '-c', 'ip link set lo up && exec "$@"', 'sh', $^X,
-		  (map { "-I$_" } @INC), $0;
-	}
-}
+use OwnNetwork;
 use Configured;
 use Converge;
 use PostgreSQL::Test::Utils;
@@ -22,8 +10,7 @@ use Recipes;
 use Test::More;
 use Time::HiRes qw(time);
 
-plan skip_all => 'needs network namespaces, for an ordinary user' if !$ENV{IN_NAMESPACE};
-plan skip_all => $_ for Recipes::lacks(qw(nft sysctl));
+plan skip_all => $_ for OwnNetwork::lacks(), Recipes::lacks(qw(nft sysctl));
 
 my $LIMIT_SECONDS = 20;
 my @clients = qw(libpq JDBC HAProxy pgbouncer);
@@ -142,9 +129,6 @@ reach_london_ok('a frozen server',
 kill 'CONT', splice @frozen;
 
 # --- a link that drops packets, while a client waits for an answer or before it sends ---
-my $drop =
-  "add table ip line; add chain ip line dead { type filter hook input priority 0; };" . join '',
-  map { "add rule ip line dead tcp $_ $near drop;" } qw(sport dport);
 for my $case (
 	[ 1, 'JDBC' ],
 	[ 0, 'JDBC' ],
@@ -155,10 +139,10 @@ for my $case (
 	set_kernel_for($names[0]);
 	return_to_paris(@names);
 	($holder, %answers) = $is_waiting ? begin_waiting(@names) : ();
-	system_or_bail('nft', $drop);
+	OwnNetwork::drop($near);
 	%answers = map { $_ => $recipes->send_by($_, $where) } @names if !$is_waiting;
 	reach_london_ok('a dead line ' . ($is_waiting ? 'during' : 'before') . ' its query', %answers);
-	system_or_bail('nft', 'delete table ip line');
+	OwnNetwork::mend();
 	$holder->quit if $holder;
 }
 
