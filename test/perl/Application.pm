@@ -21,14 +21,15 @@ use IPC::Run ();
 use PostgreSQL::Test::Utils;
 use Test::More;
 
-# A copy of the project of Node.js, with its packages; or nothing, and why.
-sub knex_project
+# A copy of a project of Node.js in test/apps, with its packages; or nothing, and why.
+sub node_project
 {
+	my ($name) = @_;
 	return (undef, 'there is no Node.js with npm')
 	  if system 'node --version >/dev/null 2>&1 && npm --version >/dev/null 2>&1';
 	my $dir = PostgreSQL::Test::Utils::tempdir();
-	system('cp', '-r', dirname(__FILE__) . '/../apps/knex/.', $dir) == 0 or die;
-	return (undef, 'npm does not get Knex and pg for Node.js 26, see npm.log')
+	system('cp', '-r', dirname(__FILE__) . "/../apps/$name/.", $dir) == 0 or die;
+	return (undef, "npm does not get the packages of $name for Node.js 26, see npm.log")
 	  if system "cd '$dir' && npm ci --engine-strict --no-audit --no-fund --cache '$dir/cache' "
 	  . ">'$PostgreSQL::Test::Utils::log_path/npm.log' 2>&1";
 	return $dir;

@@ -4,7 +4,7 @@ use warnings;
 use Application;
 use Test::More;
 
-my ($dir, $why_not) = Application::knex_project();
+my ($dir, $why_not) = Application::node_project('knex');
 plan skip_all => $why_not if !$dir;
 
 my $knex = "$dir/node_modules/.bin/knex";

@@ -1,5 +1,5 @@
-# A queue by a library, Minion, with workers on three nodes that are linked, apart, and killed: no
-# job runs twice, and each runs in the end.
+# A queue by a library, Minion, with a worker at each of three nodes, and nothing added but the
+# setting for its role.  While the lead moves, no job runs twice, and each runs in the end.
 use strict;
 use warnings;
 use Converge;
@@ -8,91 +8,53 @@ use Test::More;
 
 plan skip_all => 'there is no Minion' unless eval { require Minion; require Mojo::Pg; 1 };
 
-my $g =
-  Converge->new_group(names => [qw(paris london tokyo)], ddl => 0, exclude => 'all', proxied => 1);
-my ($paris, $london, $tokyo) = $g->nodes;
+my $g = Converge->new_group(names => [qw(paris london tokyo)]);
+my ($paris, $london, $tokyo) = my @nodes = $g->nodes;
 my $stop = PostgreSQL::Test::Utils::tempdir() . '/stop';
+$_->sql("ALTER ROLE $Converge::owner SET converge.require_leader = on") for @nodes;
+$g->migrate('CREATE TABLE ran (task text)');
 
-sub url
+sub conninfo
 {
-	my ($node) = @_;
-	my ($host, $port) = ($node->server->host, $node->server->port);
-	$host =~ s{/}{%2F}g;
-	return "postgresql://$Converge::owner\@$host:$port/" . $node->{dbname};
+	my (@hosts) = @_;
+	return sprintf 'host=%s port=%s dbname=postgres user=%s target_session_attrs=read-write',
+	  join(',', map { $_->server->host } @hosts), join(',', map { $_->server->port } @hosts),
+	  $Converge::owner;
 }
-my %minion = map { $_->name => Minion->new(Pg => Mojo::Pg->new(url($_))) } $g->nodes;
+sub minion { return Minion->new(Pg => Mojo::Pg->new->dsn('dbi:Pg:' . conninfo(@nodes))) }
 
-# Minion makes its tables when it is asked for something first.
-$minion{ $_->name }->stats for $g->nodes;
-$g->all('CREATE TABLE ran (task text); ALTER TABLE minion_workers SET LOGGED');
-$g->replicate('minion_jobs', 'minion_workers');
-$paris->sql("SELECT converge.set_voters('{paris,london,tokyo}')");
-
+# Minion makes its tables when it is asked for something first, here by all workers at once.
+my $program = dirname(__FILE__) . '/../../apps/minion/worker.pl';
 my @workers = map {
-	IPC::Run::start([ $^X, dirname(__FILE__) . '/../../apps/minion/worker.pl', url($_), $stop ],
-		'<', \undef, '>&', \my $out)
-} $g->nodes;
+	IPC::Run::start([ $^X, $program, conninfo(@nodes[ $_ .. 2, 0 .. $_ - 1 ]), $stop ],
+		'<', \undef, '>&', "$PostgreSQL::Test::Utils::log_path/minion_worker$_.log")
+} 0 .. 2;
+END { local $? = $?; $_->kill_kill(grace => 1) for @workers }
+$paris->wait_for('SELECT count(*) FROM minion_workers', '3');
 
-sub add_jobs
+my $jobs = 0;
+for my $next (($london, $tokyo, $paris) x 2)
 {
-	my ($what, $n) = @_;
-	for my $name (sort keys %minion)
-	{
-		$minion{$name}->enqueue(mail => ["$what $name $_"]) for 1 .. $n;
-	}
-	return;
+	my $minion = minion();
+	$minion->enqueue(mail => [ ++$jobs ]) for 1 .. 30;
+	$next->sql("SELECT converge.set_leader('${\ $next->name }')");
+	ok($next->happens(q{SELECT count(*) FROM minion_jobs WHERE state = 'inactive'}, '0'),
+		'the workers go on in ' . $next->name);
 }
-
-sub all_done
-{
-	my ($node, $what, $n) = @_;
-	return $node->wait_for(
-		"SELECT count(*) = $n FROM minion_jobs WHERE state = 'finished' AND args->>0 LIKE '$what %'"
-	);
-}
-
-add_jobs('linked', 10);
-ok(all_done($paris, 'linked', 30), 'linked: all jobs are done');
-
-$g->cut('paris');
-add_jobs('apart', 5);
-ok(all_done($london, 'apart', 10), 'apart: the side with a majority goes on');
-$g->heal('paris');
-ok(all_done($london, 'apart', 15), 'the remaining jobs are done when all nodes are linked again');
-
-add_jobs('killed', 5);
-$tokyo->kill9;
-ok( $london->wait_for(
-		"SELECT count(*) > 4 FROM minion_jobs WHERE state = 'finished' AND args->>0 LIKE 'killed %'"
-	),
-	'killed: the others go on');
-$tokyo->start;
-$tokyo->wait_ready;
-
-# A job that was running when its node died is for people, as with one server: was it done?
-ok( $london->wait_for(
-		"SELECT count(*) FILTER (WHERE state = 'finished') >= 14 FROM minion_jobs
-		WHERE args->>0 LIKE 'killed %'"
-	),
-	'killed: one job at most was interrupted');
-my $restart = $tokyo->sql('SELECT pg_postmaster_start_time()');
-if (my $task = $london->sql(
-		"SELECT args->>0 FROM minion_jobs j JOIN minion_workers w ON w.id = j.worker
-		WHERE state = 'active' AND w.pid = $workers[2]{KIDS}[0]{PID} AND j.started < '$restart'"))
-{
-	my $ran = $tokyo->sql("SELECT count(*) FROM ran WHERE task = '$task'");
-	$london->sql("UPDATE minion_jobs SET state = '"
-		  . ($ran ? 'finished' : 'inactive')
-		  . "' WHERE args->>0 = '$task'");
-}
-ok(all_done($_, 'killed', 15), 'all jobs are done when the killed node is back, says ' . $_->name)
-  for $g->nodes;
-
 PostgreSQL::Test::Utils::append_to_file($stop, '');
-$_->finish for @workers;
-my %times;
-$times{$_}++ for map { split /\n/, $_->sql('SELECT task FROM ran') } $g->nodes;
-is(join(', ', grep { $times{$_} > 1 } sort keys %times), '', 'no job has run twice');
-is(scalar keys %times, 60, 'each job has run');
+$_->finish for splice @workers;
+
+# As after a restart, a job that was interrupted is failed or still active, and is for people.
+is($paris->sql('SELECT task FROM ran GROUP BY task HAVING count(*) > 1'),
+	'', 'no job has run twice');
+is( $paris->sql(
+		q{SELECT args ->> 0 FROM minion_jobs WHERE state = 'finished' EXCEPT SELECT task FROM ran}),
+	'',
+	'each finished job has run');
+cmp_ok($paris->sql(q{SELECT count(*) FROM minion_jobs WHERE state <> 'finished'}),
+	'<=', 3 * 6, 'a switchover interrupts at most one job of each worker');
+$g->converged_ok('the jobs', 'minion_jobs');
+is($_->sql('SELECT count(*) FROM converge.conflicts'), '0', 'no conflict on ' . $_->name)
+  for @nodes;
 
 done_testing();

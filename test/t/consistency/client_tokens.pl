@@ -193,7 +193,7 @@ SKIP:
 }
 SKIP:
 {
-	my ($project, $why_not) = Application::knex_project();
+	my ($project, $why_not) = Application::node_project('knex');
 	skip $why_not, 2 if !$project;
 	local $ENV{NODE_PATH} = "$project/node_modules";
 	driver_ok('Node.js', '', 'node', "$examples/token.js");

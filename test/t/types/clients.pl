@@ -61,7 +61,7 @@ sub client_ok
 
 SKIP:
 {
-	my ($project, $why_not) = Application::knex_project();
+	my ($project, $why_not) = Application::node_project('knex');
 	skip $why_not, 8 if !$project;
 	local $ENV{NODE_PATH} = "$project/node_modules";
 	client_ok('node-postgres', sub { return qw(node merging.js) });

@@ -49,7 +49,7 @@ SKIP:
 }
 SKIP:
 {
-	my ($project, $why_not) = Application::knex_project();
+	my ($project, $why_not) = Application::node_project('knex');
 	skip $why_not, 3 if !$project;
 	local $ENV{NODE_PATH} = "$project/node_modules";
 	round_trip_ok('node-postgres', 3, 'node', 'round_trip.js');
