@@ -7,6 +7,7 @@
 # writes, and then applies them in transactions of 30 rows, as it would under a steady load.
 #
 #   ONLY="insert copy"   picks loads
+#   LEADER=1             compares a session that asks for the leader with one that does not
 #   TIMES=n              transactions that are counted, after 300 that warm the session up
 #   PROFILES=folder      keeps a profile of each figure, for callgrind_annotate
 set -euo pipefail
@@ -14,16 +15,18 @@ set -euo pipefail
 . "$CVG_ROOT/bench/lib.sh"
 
 loads=${ONLY:-first again insert order tpcb table copy delete}
+[ -z "${LEADER:-}" ] || loads=${ONLY:-select again insert order tpcb}
 times=${TIMES:-1000}
 bulk_rows=20000
 tables=40
-declare -A ports=([plain]=1 [pg_converge]=2 [receiver]=3) counts units
+declare -A ports=([plain]=1 [pg_converge]=2 [receiver]=3 [asking]=2) counts units
 
 # Callgrind writes a profile, and begins the next one, whenever a process calls this function.
 # The writer calls it in a query, and the receiver in a trigger on the table "marks".
 marker=pg_trigger_depth
 
 declare -A titles=(
+	[select]='`SELECT` of one row'
 	[first]='`UPDATE` of a row whose state is packed'
 	[again]='`UPDATE` of a row that was just written'
 	[insert]='`INSERT` of one row'
@@ -37,6 +40,7 @@ declare -A titles=(
 script()
 {
 	case $1 in
+		select) printf '%s\n' '\set id permute(:turn, 100000, 1) + 1' 'SELECT n FROM wide WHERE id = :id;' ;;
 		first) printf '%s\n' '\set id permute(:turn, 100000, 1) + 1' 'UPDATE wide SET n = n + 1 WHERE id = :id;' ;;
 		again) printf '%s\n' '\set id permute(:turn % 100, 100000, 1) + 1' 'UPDATE wide SET n = n + 1 WHERE id = :id;' ;;
 		insert) say "INSERT INTO growing VALUES (nextval('ids'), 1, '$(printf '%084d' 0)');" ;;
@@ -205,11 +209,35 @@ count_receiver()
 	done
 }
 
+# compare_leader: count each load in two sessions of one server, and print the table.  An earlier run
+# has left the rows as both find them.
+compare_leader()
+{
+	local load
+
+	start_counted pg_converge
+	q "${ports[asking]}" postgres "SELECT converge.set_leader('writer', force => true)" >/dev/null
+	printf '%s\n' '| instructions | any session | asks for the leader | added |' '| --- | ---: | ---: | ---: |'
+	for load in $loads; do
+		count_writer pg_converge "$load"
+		count_writer pg_converge "$load"
+		PGOPTIONS='-c converge.require_leader=on' count_writer asking "$load"
+		awk -v title="${titles[$load]}" -v any="${counts[pg_converge.$load]}" -v asks="${counts[asking.$load]}" \
+			'BEGIN { printf "| %s | %d | %d | %.2f %% |\n", title, any, asks, 100 * (asks / any - 1) }'
+	done
+	cvg_stop "$CVG_WORK/pg_converge"
+}
+
 for load in $loads; do
 	[ -n "${titles[$load]:-}" ] || die "there is no load \"$load\"; there are: ${!titles[*]}"
 done
 cvg_begin_built --packages valgrind
 seq "$bulk_rows" | awk '{ print $1 "\t" $1 * 7 % 1000 "\trow" }' | as_user tee "$CVG_WORK/rows" >/dev/null
+if [ -n "${LEADER:-}" ]; then
+	prepare_group
+	compare_leader
+	exit
+fi
 prepare_plain
 count_writers plain
 prepare_group

@@ -99,7 +99,7 @@ release:
 
 demo:
 	@KEEP="$(KEEP)" COUNTERS="$(COUNTERS)" LOAD_SECONDS="$(SECONDS)" SHARDS="$(SHARDS)" BRANCHES="$(BRANCHES)" \
-		bash tools/demo$(if $(SHARDS),_shards,$(if $(BRANCHES),_branches)).sh
+		bash tools/demo$(if $(SHARDS),_shards,$(if $(BRANCHES),_branches,$(if $(LEADER),_leader))).sh
 
 tour:
 	@bash tools/tour.sh
@@ -129,6 +129,10 @@ bench-levels:
 bench-growth:
 	@SECONDS_EACH="$(SECONDS)" ONLY="$(ONLY)" bash bench/growth.sh $(BENCH)
 
+.PHONY: bench-failover
+bench-failover:
+	@ONLY="$(ONLY)" bash bench/failover.sh
+
 .PHONY: bench-labels
 bench-labels:
 	@ROWS="$(ROWS)" bash bench/branches.sh labels
@@ -151,7 +155,7 @@ bench-branches:
 
 .PHONY: bench-counts
 bench-counts:
-	@ONLY="$(ONLY)" TIMES="$(TIMES)" PROFILES="$(PROFILES)" bash bench/counts.sh
+	@ONLY="$(ONLY)" TIMES="$(TIMES)" PROFILES="$(PROFILES)" LEADER="$(LEADER)" bash bench/counts.sh
 
 .PHONY: bench-statements
 bench-statements:

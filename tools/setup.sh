@@ -48,7 +48,7 @@ while [ $# -gt 0 ]; do
 done
 
 # Packages that come with a service, of which the tests want only the program.
-services='haproxy pgbouncer tryton-server'
+services='haproxy pgbouncer tryton-server patroni etcd-server'
 
 have_header() { printf '#include <%s>\n' "$1" | "$(cvg_cc)" ${2:+-I"$2"} -E -x c - >/dev/null 2>&1; }
 have_gcc() { [ "$("$(cvg_cc)" -dumpversion 2>/dev/null | cut -d. -f1)" -ge 16 ] 2>/dev/null; }
@@ -148,7 +148,7 @@ optional_packages()
 	for v in /usr/lib/postgresql/*/bin/postgres; do
 		[ ! -e "$v" ] || not_installed "postgresql-$(basename "${v%/bin/*}")-"{postgis-3,postgis-3-scripts,partman,cron,pglogical,wal2json,pgaudit,repack}
 	done
-	not_installed postgresql-common iproute2 nftables procps $services
+	not_installed postgresql-common iproute2 nftables procps haproxy pgbouncer tryton-server
 	command -v unzip >/dev/null || echo unzip
 	command -v chromium >/dev/null || command -v google-chrome >/dev/null || echo chromium
 	perl -MMinion -MMojo::Pg -e 1 2>/dev/null || echo libminion-perl libmojo-pg-perl
@@ -235,9 +235,12 @@ rc=0
 [ -z "$need" ] || apt_get install --no-install-recommends $need || rc=$?
 [ -z "$v" ] || $sudo rm -f "$conf"
 [ $rc -eq 0 ] || fail "could not install: $(echo $need)"
-for p in $(optional_packages); do
+extra=$(optional_packages)
+for p in $extra; do
 	apt_get install --no-install-recommends "$p" || say "pg_converge: $p could not be installed; the tests that use it are skipped"
-	[[ " $services " != *" $p "* ]] || $sudo systemctl disable --now "$p" >>"$log" 2>&1 || true
+done
+for p in $need $extra; do
+	[[ " $services " != *" $p "* ]] || $sudo systemctl disable --now "${p/etcd-server/etcd}" >>"$log" 2>&1 || true
 done
 pc=$(cvg_find_pg_config) || fail "no usable PostgreSQL after the installation"
 say "pg_converge: using $("$pc" --version)"
