@@ -17,7 +17,7 @@
 #
 # SERVER=assertions or SERVER=17 runs the levels on that server of tools/server.sh.
 # TESTS="join ddl/keys" picks the TAP files with these words in their path, of either tier.
-# REWRITE=1 has manual/tour and manual/tutorial write the real output of their commands into the page.
+# REWRITE=1 has manual/tour, manual/tutorial and manual/two_datacenters write real output into their pages.
 # DUMP=1 has upgrade/direct_* write the dumps of their releases (tools/dump_release.sh).
 # JOBS=n runs so many at a time, LAG=test or LAG=server has the test or the servers lag
 # behind (test/perl/Pace.pm).
@@ -272,7 +272,7 @@ run_tap()
 		record_passes || rc=1
 	wait $installing && [ $rc = 0 ] || return 1
 	# the tests have run on a copy of the tree
-	[ -z "${REWRITE:-}" ] || cp docs/start/{tour,tutorial}.md "$CVG_ROOT/docs/start/"
+	[ -z "${REWRITE:-}" ] || cp docs/start/{tour,tutorial,two_datacenters}.md "$CVG_ROOT/docs/start/"
 	[ -z "${DUMP:-}" ] || cp test/dumps/*.sql "$CVG_ROOT/test/dumps/"
 }
 
@@ -426,9 +426,10 @@ run_years()
 # What the README has a newcomer type.  The demo itself fails if the nodes differ or lose money.
 run_demo()
 {
-	local script rc=0
+	local script scripts='demo tour' rc=0
 
-	for script in demo tour; do
+	[ "$TIER" != long ] || scripts+=' demo_leader'
+	for script in $scripts; do
 		if env -u CVG_WORK -u KEEP -u COUNTERS PG_CONFIG="$pc" CVG_STRICT=1 LOAD_SECONDS=6 \
 			bash "$CVG_ROOT/tools/$script.sh" </dev/null >"$CVG_WORK/make_$script.out" 2>&1; then
 			printf 'ok - make %s\n1 passed, 0 failed\n' $script
