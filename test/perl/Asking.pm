@@ -11,12 +11,20 @@ sub session
 {
 	my ($class, $node, $sql, $user) = @_;
 	local $ENV{PGOPTIONS} = '-c converge.require_leader=on';
-	local $ENV{PGUSER} = $user if defined $user;
+	my $self = $class->unasked($node, $user);
+	$self->run($sql) if defined $sql;
+	return $self;
+}
+
+# Opens a session that has only the defaults of its role.
+sub unasked
+{
+	my ($class, $node, $user) = @_;
+	local @ENV{ defined $user ? 'PGUSER' : () } = $user;
 	my $psql = $node->server->background_psql($node->dbname, on_error_stop => 0);
 	my $self = bless { node => $node, psql => $psql }, $class;
 	push @sessions, $self;
 	$self->{pid} = $self->run('SELECT pg_backend_pid()');
-	$self->run($sql) if defined $sql;
 	return $self;
 }
 
@@ -42,26 +50,17 @@ sub answer
 
 sub run { my ($self, $sql) = @_; return $self->start($sql)->answer }
 
-# A query that is true while the session's process runs, and fulfills a condition if one is given.
+# A query that is true while the session's process runs.
 sub query
 {
-	my ($self, $condition) = @_;
-	return
-	  "SELECT EXISTS (SELECT FROM pg_stat_activity WHERE pid = $self->{pid} AND "
-	  . ($condition // 'true') . ')';
+	my ($self) = @_;
+	return "SELECT EXISTS (SELECT FROM pg_stat_activity WHERE pid = $self->{pid})";
 }
 
 sub lives { my ($self) = @_; return $self->{node}->sql($self->query) eq 't' }
 
 # Does the server end the session before long?
 sub ends { my ($self) = @_; return $self->{node}->happens($self->query, 'f') }
-
-# Waits until the session's statement waits for an extension.
-sub await_wait
-{
-	my ($self) = @_;
-	return $self->{node}->wait_for($self->query("wait_event_type = 'Extension'"), 't');
-}
 
 # Returns the names of those of these nodes that serve.
 sub serving

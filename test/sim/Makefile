@@ -16,7 +16,7 @@ OBJS = $(CORE_OBJS) $(patsubst %.c,$(B)/%.o,$(SIM))
 SMALL = $(B)/migrate $(B)/tables $(B)/copies $(B)/key_barrier $(B)/contention $(B)/wall_clock \
 	$(B)/census $(B)/bulk_copy $(B)/group_id $(B)/id_shares $(B)/id_values $(B)/turns $(B)/migrations \
 	$(B)/polls $(B)/batches $(B)/founding $(B)/fanout $(B)/merges $(B)/scale $(B)/branches $(B)/crossing \
-	$(B)/moves $(B)/reloads $(B)/truncations
+	$(B)/moves $(B)/reloads $(B)/truncations $(B)/leader
 
 all: $(B)/sim $(SMALL) $(B)/majority
 
@@ -70,6 +70,7 @@ run_founding = $(B)/founding -n 10000
 run_crossing = $(B)/crossing -n 20000
 run_reloads = $(B)/reloads -n $(call by_tier,4000,20000)
 run_truncations = $(B)/truncations -n $(call by_tier,4000,100000)
+run_leader = $(B)/leader -n $(call by_tier,10000,500000)
 run_moves = $(B)/moves -n $(call by_tier,4000,100000)
 run_id_shares = $(B)/id_shares -n 2000
 run_id_values = $(B)/id_values -n 500
@@ -84,7 +85,7 @@ run_sanitized = ASAN_OPTIONS=detect_leaks=0:log_path=$(B)-san/log $(B)-san/sim -
 
 SHORT_RUNS = faults narrow forgotten again cut fetch migrate tables copies key_barrier contention wall_clock \
 	census bulk_copy mended group_id id_shares id_values majority turns migrations polls batches \
-	founding fanout passive merges long_merges branches crossing moves reloads truncations
+	founding fanout passive merges long_merges branches crossing moves reloads truncations leader
 by_tier = $(if $(filter check-short,$(MAKECMDGOALS)),$(1),$(2))
 
 check-short: $(addprefix run-,$(SHORT_RUNS))
