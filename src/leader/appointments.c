@@ -59,23 +59,10 @@ cvg_appointment_read(void)
 	return latest;
 }
 
-/* Delete the appointments before this one, or all if it is NULL. */
-static void
-delete_before(const CvgAppointment *appointment)
-{
-	foreach_ptr(CvgNoteRow, row, stored_rows())
-	{
-		CvgAppointment stored = decode(row);
-
-		if (appointment == NULL || cvg_appointment_compare(&stored, appointment) < 0)
-			cvg_note_row_delete(row->id);
-	}
-}
-
 void
 cvg_appointments_delete(void)
 {
-	delete_before(NULL);
+	cvg_note_rows_drop(CVG_LEADER_NOTE);
 }
 
 void
@@ -87,7 +74,13 @@ cvg_appointment_write(const CvgAppointment *appointment)
 								   appointment->failover, appointment->lease}};
 
 	cvg_note_write(&note);
-	delete_before(appointment);
+	foreach_ptr(CvgNoteRow, row, stored_rows())
+	{
+		CvgAppointment stored = decode(row);
+
+		if (cvg_appointment_compare(&stored, appointment) < 0)
+			cvg_note_row_delete(row->id);
+	}
 
 	/* reports will name it, so no crash may take it back */
 	ForceSyncCommit();

@@ -15,11 +15,13 @@
 #include "leader/leader.h"
 #include "node/guc.h"
 #include "node/shmem/origin_slots.h"
+#include "node/shmem/peer_slots.h"
 #include "node/shmem/report_requests.h"
 #include "utils/timestamp.h"
 
 #define LATE_MS			500		/* by which a heartbeat may be late */
 #define ANSWER_MS		1000	/* how long we wait for the members' answers */
+#define FIRST_ANSWER_MS 3000	/* for one whose link is still being opened */
 #define STALL_MS		3000	/* and for the next of their entries */
 #define LOOK_MS			2
 
@@ -44,27 +46,37 @@ cvg_fetch_begin(CvgDb *db)
 	return fetch;
 }
 
+/* Return for how many milliseconds a member's answer is awaited.  The caller holds CvgDb.lock. */
+static int
+patience_with(CvgDb *db, const CvgFetch *fetch, const CvgMemberSlot *member)
+{
+	const CvgPeerSlot *link = cvg_peer_slot(db, member->node_name);
+
+	/* just after our start; it may have taken the lead by force while we were down */
+	if (member->received_at == 0 && link != NULL && !link->paused && link->failures == 0)
+		return FIRST_ANSWER_MS;
+	return cvg_has_passed(member->received_at, Max(fetch->asked_at, member->received_at),
+						  cvg_heartbeat_interval_ms + LATE_MS) ? 0 : ANSWER_MS;
+}
+
 /* Set the target, if the members have answered or had their time.  The caller holds CvgDb.lock. */
 static void
 find_target(CvgDb *db, CvgFetch *fetch)
 {
-	bool		all = true;
+	int			patience = 0;
 
 	cvg_foreach_member(m, db)
 	{
+		bool		has_answered = cvg_poll_answered(fetch->poll, &m->heard);
+
 		if (!cvg_member_counts(m))
 			continue;
-		if (!cvg_poll_answered(fetch->poll, &m->heard))
-		{
-			all &= m->received_at <
-				TimestampTzPlusMilliseconds(fetch->asked_at, -cvg_heartbeat_interval_ms - LATE_MS);
-			continue;
-		}
-		all &= !m->lacks_origins;
-		for (int i = 0; i < cvg_db_origins(db)->n; i++)
+		if (!has_answered || m->lacks_origins)
+			patience = Max(patience, patience_with(db, fetch, m));
+		for (int i = 0; has_answered && i < cvg_db_origins(db)->n; i++)
 			fetch->target[i] = Max(fetch->target[i], m->progress[i]);
 	}
-	fetch->has_target = all || cvg_has_passed(fetch->advanced_at, cvg_boot_clock(), ANSWER_MS);
+	fetch->has_target = cvg_boot_clock() - fetch->advanced_at >= patience * INT64CONST(1000);
 }
 
 bool

@@ -187,6 +187,7 @@ claim(Keeper *k, int64 number)
 {
 	CvgLeadFacts facts;
 	CvgAppointment next;
+	bool		is_wanted;
 
 	if (k->fetch == NULL || k->fetch_number != number)
 	{
@@ -203,7 +204,8 @@ claim(Keeper *k, int64 number)
 	cvg_sql_step_begin();
 	(void) cvg_lead_refresh(k->db, true, &facts);
 	cvg_sql_step_end();
-	if (cvg_lead_lease_duty(&facts, cvg_boot_clock(), false) != CVG_LEASE_CLAIM)
+	is_wanted = stands_in(k->db, &facts);
+	if (cvg_lead_lease_duty(&facts, cvg_boot_clock(), is_wanted) != CVG_LEASE_CLAIM)
 		return;
 	next = cvg_lead_claim(&facts, cvg_failover_of(&facts.applied), cvg_stamp_now(k->db));
 	cvg_appoint(k->db, &next);

@@ -27,7 +27,7 @@ extern void cvg_appointment_write(const CvgAppointment *appointment);
 /* Do that in a transaction of its own, and put the appointment into effect.  For our workers. */
 extern void cvg_appoint(CvgDb *db, const CvgAppointment *appointment);
 
-/* Delete all appointments from our tables.  Needs a transaction. */
+/* Delete all appointments here, and tell no other node.  Needs a transaction. */
 extern void cvg_appointments_delete(void);
 
 /*
@@ -113,8 +113,10 @@ extern CvgLeadOrder cvg_lead_order_decode(const char *json);
 /* The entry point of that worker.  The argument is the OID of the database. */
 extern PGDLLEXPORT void cvg_set_leader_main(Datum arg);
 
-/* Hand the lead to another node if this one has it.  For a worker, outside a transaction. */
-extern void cvg_lead_leave(CvgDb *db);
+/* ---- leaving.c; see CvgLeadCalls.hand_on and give_up ---- */
+
+extern void cvg_lead_hand_on(CvgDb *db);
+extern void cvg_lead_give_up(CvgDb *db);
 
 /* ---- switchover.c and force.c; for a worker, outside a transaction ---- */
 

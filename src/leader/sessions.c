@@ -28,6 +28,7 @@
 #include "catalog/pg_proc.h"
 #include "commands/extension.h"
 #include "group/setup/clients.h"
+#include "group/setup/dump_scope.h"
 #include "leader/leader.h"
 #include "miscadmin.h"
 #include "node/backend/worker_xact.h"
@@ -42,6 +43,9 @@
 #include "utils/lsyscache.h"
 
 #define LOOK_MS		100
+
+/* How the application_name of connections between nodes and shards begins. */
+#define OWN_PREFIX	"pg_converge"
 
 static bool is_required = false;
 
@@ -85,9 +89,7 @@ asks(void)
 	if (!is_required || cvg_lead_sessions == NULL)
 		return false;
 	if (MyBackendType == B_BACKEND)
-		return strncmp(application_name, "pg_", 3) != 0 ||
-			(strncmp(application_name, "pg_converge", strlen("pg_converge")) != 0 &&
-			 strcmp(application_name, "pg_dump") != 0);
+		return strncmp(application_name, OWN_PREFIX, strlen(OWN_PREFIX)) != 0 && !cvg_may_be_dump();
 	return MyBackendType == B_BG_WORKER && OidIsValid(MyDatabaseId) && !cvg_is_worker() &&
 		!IsParallelWorker() && !IsLogicalWorker();
 }
@@ -282,8 +284,10 @@ is_used(Oid relid)
 void
 cvg_leader_executor_start(CvgExecution *e)
 {
-	CVG_ASSERT_ARMED(is_required);
-	if (asks() && !let_in())
+	CVG_ASSERT_ARMED(is_required || slot != NULL);
+	if (!asks())
+		leave_slot(0, (Datum) 0);
+	else if (!let_in())
 	{
 		foreach_node(RangeTblEntry, entry, e->query->plannedstmt->rtable)
 		{

@@ -170,7 +170,7 @@ report_no_leader(const CvgLeadOrder *order, const char *reason)
 					 order->successor, quote_literal_cstr(order->successor))));
 }
 
-/* Carry out an order on whichever node serves.  Call outside a transaction. */
+/* Carry out an order on whichever node serves, outside a transaction. */
 static void
 carry_out(CvgDb *db, const CvgLeadOrder *order)
 {
@@ -249,49 +249,6 @@ void
 cvg_lead_order(FunctionCallInfo fcinfo, const CvgLeadOrder *order)
 {
 	cvg_task_run(fcinfo, "cvg_set_leader_main", cvg_lead_order_encode(order), order->is_forwarded);
-}
-
-/* An attempt of a leaving node to hand over. */
-typedef struct Leaving
-{
-	CvgDb	   *db;
-	CvgLeadOrder order;
-} Leaving;
-
-/* Hand over to one successor.  "arg" is a Leaving. */
-static void
-leave_to(void *arg)
-{
-	Leaving    *leaving = arg;
-
-	carry_out(leaving->db, &leaving->order);
-}
-
-void
-cvg_lead_leave(CvgDb *db)
-{
-	List	   *candidates = NIL;
-	ErrorData  *error = NULL;
-	CvgLeadFacts facts;
-
-	cvg_step_begin();
-	(void) cvg_lead_refresh(db, true, &facts);
-	if (strcmp(cvg_lead_latest(&facts)->leader, db->node_name) == 0)
-		candidates = cvg_candidates(db);
-	cvg_step_commit();
-	foreach_ptr(CvgMemberSlot, m, candidates)
-	{
-		if (!cvg_reported_lately(m->received_at))
-			continue;
-		error = cvg_worker_attempt(leave_to, &(Leaving) {db, {m->node_name, .failover = -1}});
-		cvg_rethrow_if_canceled(error);
-		if (error != NULL)
-			continue;
-		ereport(NOTICE, (errmsg("node \"%s\" is now the leader", m->node_name)));
-		return;
-	}
-	if (error != NULL)
-		ReThrowError(error);
 }
 
 /* ----------------------------------------------------------------

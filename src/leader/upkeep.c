@@ -133,8 +133,8 @@ begin_serving(CvgDb *db)
 void
 cvg_leader_init(void)
 {
-	static const CvgLeadCalls calls = {found_group, begin_serving, cvg_lead_leave,
-									   cvg_appointments_delete, cvg_lead_spare};
+	static const CvgLeadCalls calls = {found_group, begin_serving, cvg_lead_hand_on,
+									   cvg_lead_give_up, cvg_appointments_delete, cvg_lead_spare};
 
 	cvg_lead_calls = &calls;
 	cvg_janitor_add("look after the leader", tend);

@@ -71,10 +71,11 @@ cvg_lead_lease_duty(const CvgLeadFacts *facts, int64 now, bool stands_in)
 {
 	const CvgAppointment *latest = cvg_lead_latest(facts);
 	bool		needs = facts->applied.lease > 0 && verdict_with_lease(facts) == CVG_LEAD_SERVES;
-	bool		may_take = facts->is_fit && facts->applied.failover && latest->failover;
+	bool		may_take = stands_in && facts->is_fit && facts->applied.failover &&
+		latest->failover;
 
 	if (!cvg_tenure_lasts(&facts->tenure, now))
-		return needs || (may_take && stands_in) ? CVG_LEASE_ASK : CVG_LEASE_NOTHING;
+		return needs || may_take ? CVG_LEASE_ASK : CVG_LEASE_NOTHING;
 	if (facts->tenure.number > latest->term && (needs || may_take))
 		return CVG_LEASE_CLAIM;
 	return needs && facts->tenure.number == latest->term ? CVG_LEASE_KEEP : CVG_LEASE_RELEASE;

@@ -101,15 +101,13 @@ cvg_detach_copy(const char *args)
 	cvg_db_setting_store("converge.accept_peers", "");
 	cvg_db_setting_store("converge.replicate_ddl", "off");
 	cvg_db_setting_store("converge.group_id", cvg_group_id_generate());
+	cvg_lead_calls->drop();
 	cvg_node_detach();
 	cvg_db_settings_announce();
 	CacheInvalidateRelcacheAll();
 	ForceSyncCommit();
 	cvg_step_commit();
 	await_manager_end();
-	cvg_step_begin();
-	cvg_lead_calls->drop();
-	cvg_step_commit();
 	ereport(NOTICE, (errmsg("this database is now an ordinary one, and replicates nothing")));
 }
 

@@ -55,14 +55,6 @@ typedef struct DumpScope
 
 static DumpScope *scope = NULL;
 
-/* Is the transaction set up like that of pg_dump? */
-static inline bool
-may_be_dump(void)
-{
-	return unlikely(!synchronize_seqscans) && XactReadOnly && IsolationUsesXactSnapshot() &&
-		!IsBinaryUpgrade;
-}
-
 /* Forget the scope when its memory goes. */
 static void
 forget_scope(void *arg)
@@ -187,13 +179,14 @@ cvg_dump_scope_utility(CvgUtility *u)
 
 	/* the other sessions of pg_dump --jobs lock with NOWAIT */
 	if (IsA(stmt, LockStmt) && !((LockStmt *) stmt)->nowait &&
-		u->context == PROCESS_UTILITY_TOPLEVEL && may_be_dump())
+		u->context == PROCESS_UTILITY_TOPLEVEL && cvg_may_be_dump())
 	{
 		foreach_node(RangeVar, name, ((LockStmt *) stmt)->relations)
 			add_relation(&own_scope()->locked, RangeVarGetRelid(name, NoLock, true));
 	}
 	else if (IsA(stmt, VariableSetStmt) && ((VariableSetStmt *) stmt)->kind == VAR_SET_MULTI &&
-			 strcmp(((VariableSetStmt *) stmt)->name, "TRANSACTION SNAPSHOT") == 0 && may_be_dump())
+			 strcmp(((VariableSetStmt *) stmt)->name, "TRANSACTION SNAPSHOT") == 0 &&
+			 cvg_may_be_dump())
 		own_scope()->imports = true;
 	cvg_utility_go_on(u);
 }
@@ -202,7 +195,7 @@ cvg_dump_scope_utility(CvgUtility *u)
 void
 cvg_dump_scope_analyzed(ParseState *pstate, Query *query)
 {
-	if (!may_be_dump() || query->commandType == CMD_UTILITY ||
+	if (!cvg_may_be_dump() || query->commandType == CMD_UTILITY ||
 		pstate->p_sourcetext != debug_query_string || (scope != NULL && scope->has_marked))
 		return;
 	if (scope != NULL && scope->locked != NIL)

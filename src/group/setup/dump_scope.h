@@ -10,7 +10,18 @@
 
 #include "node/compat.h"
 
+#include "access/tableam.h"
+#include "access/xact.h"
+#include "miscadmin.h"
 #include "nodes/pg_list.h"
+
+/* Is the transaction set up like that of pg_dump? */
+static inline bool
+cvg_may_be_dump(void)
+{
+	return unlikely(!synchronize_seqscans) && XactReadOnly && IsolationUsesXactSnapshot() &&
+		!IsBinaryUpgrade;
+}
 
 /*
  * Return the tables with losses or tombstones (OIDs) of which this session's dump is sure to have

@@ -215,6 +215,7 @@ hand_over(CvgDb *db, List *contacts, List *staying)
 		staying = cvg_check_may_leave(db, contacts);
 		cvg_step_commit();
 
+		cvg_lead_calls->give_up(db);
 		close_node(db);
 		if (await_copies(db, staying, limit_ms))
 			return;
@@ -305,7 +306,7 @@ cvg_leave_group(const char *args)
 
 	if (!has_left)
 	{
-		cvg_lead_calls->leave(db);
+		cvg_lead_calls->hand_on(db);
 		before_shmem_exit(cancel_leaving, (Datum) 0);
 		cvg_standing(db)->leaving = true;
 		hand_over(db, contacts, staying);

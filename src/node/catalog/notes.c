@@ -12,6 +12,7 @@
  */
 #include "node/compat.h"
 
+#include "access/heapam.h"
 #include "access/xact.h"
 #include "catalog/pg_type.h"
 #include "core/base/vclock.h"
@@ -20,6 +21,7 @@
 #include "node/catalog/replicated.h"
 #include "node/sql/own_statements.h"
 #include "node/sql/sql.h"
+#include "nodes/makefuncs.h"
 #include "utils/builtins.h"
 #include "utils/snapmgr.h"
 
@@ -188,6 +190,18 @@ void
 cvg_note_row_delete(const char *id)
 {
 	(void) cvg_trusted_sql("DELETE FROM converge.notes WHERE id = $1", "s", id);
+}
+
+void
+cvg_note_rows_drop(const char *kind)
+{
+	Relation	notes = table_openrv(makeRangeVar("converge", "notes", -1), RowExclusiveLock);
+
+	foreach_ptr(CvgColumnText, row,
+				cvg_trusted_rows("SELECT ctid FROM converge.notes WHERE kind = $1", "s", kind))
+		simple_heap_delete(notes, (ItemPointer) DatumGetPointer(
+			DirectFunctionCall1(tidin, CStringGetDatum(row[0]))));
+	table_close(notes, NoLock);
 }
 
 void

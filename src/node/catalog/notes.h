@@ -79,6 +79,11 @@ extern List *cvg_outdated_note_rows(CvgStamp until, const char *names_in_use);
 extern void cvg_note_row_delete(const char *id);
 
 /*
+ * Delete the notes of a kind without firing triggers, in a database that has ceased to be a node.
+ */
+extern void cvg_note_rows_drop(const char *kind);
+
+/*
  * Remove from a record, on all nodes, the steps whose command id is not in the JSON array
  * "commands".
  */

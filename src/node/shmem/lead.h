@@ -131,8 +131,11 @@ typedef struct CvgLeadCalls
 	/* In the next transaction: begin to serve. */
 	void		(*begin) (CvgDb *db);
 
-	/* Outside a transaction: hand the lead to another node, if this one has it. */
-	void		(*leave) (CvgDb *db);
+	/* Before a leader begins to leave, outside a transaction: try a switchover. */
+	void		(*hand_on) (CvgDb *db);
+
+	/* Before it has left, likewise: if it still leads, appoint another node without asking. */
+	void		(*give_up) (CvgDb *db);
 
 	/* Delete the appointment of a database that is no node any more. */
 	void		(*drop) (void);

@@ -5,8 +5,9 @@ use Asking;
 use Converge;
 use Test::More;
 
-my $g = Converge->new_group(names => [qw(paris london tokyo)]);
-my ($paris, $london, $tokyo) = $g->nodes;
+my $g =
+  Converge->new_group(names => [qw(paris berlin london tokyo)], init => { allows_streaming => 1 });
+my ($paris, $berlin, $london, $tokyo) = $g->nodes;
 $g->migrate('CREATE TABLE job (id serial PRIMARY KEY, note text)');
 $paris->sql("INSERT INTO job (note) VALUES ('kept')");
 $g->sync;
@@ -35,9 +36,16 @@ $server->stop;
 # --- leaving ------------------------------------------------------------------------------------
 like(
 	Asking->session($paris)->run('SELECT converge.leave_group()'),
-	qr/node "london" is now the leader.*has left its group/s,
+	qr/node "berlin" is now the leader.*has left its group/s,
 	'a leader that leaves hands over first');
-is(Asking::serving($g->nodes), 'london', 'the successor serves');
+is(Asking::serving($g->nodes), 'berlin', 'the successor serves');
+for my $node ($london, $tokyo)
+{
+	$node->sql('ALTER SYSTEM SET converge.ready = off; SELECT pg_reload_conf()');
+	$node->wait_for('SELECT converge.ready()', 'f');
+}
+$berlin->runs_ok('SELECT converge.leave_group()', 'a leader can leave although nobody is ready');
+ok($london->happens('SELECT converge.is_leader()', 't'), 'it has appointed another node anyway');
 
 # --- a rename -----------------------------------------------------------------------------------
 $london->set('converge.node_name', 'leeds');

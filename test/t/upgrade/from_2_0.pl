@@ -292,6 +292,8 @@ for my $node ($g->nodes)
 		'42704',
 		qr/node "nobody" is not a known member/,
 		'forget_peer() works with the old objects');
+	is($a->sql("SELECT count(*) FROM converge.notes WHERE kind = 'leader'"),
+		'0', 'nobody is appointed while a node is not updated');
 	migrate_both();
 	is($node->sql("SELECT converge.all_run('$version')"),
 		'f', 'the library alone is not the release')
@@ -416,5 +418,8 @@ $a->sql('UPDATE names SET name = NULL WHERE id = 1; DELETE FROM names WHERE id =
 $g->converged_ok('the row in the way of a quarantined one goes', 'names');
 ok( $_->wait_for('SELECT id, name FROM names', '2|same'),
 	'the quarantined row is back on ' . $_->name) for $g->nodes;
+
+ok($b->happens('SELECT leader, serves FROM converge.leadership', $by_hand ? '|f' : 'a|t'),
+	'in an updated group the first name leads, and manually configured nodes have no leader');
 
 done_testing();
