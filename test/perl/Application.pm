@@ -10,7 +10,10 @@
 #       migrations => [ names of the two migrations ],
 #       noted      => [ tables in which the framework notes what it has done ],
 #       filled     => [ tables into which migrations insert rows ],
-#       joins      => does a third node join in the middle? );
+#       joins      => does a third node join in the middle?,
+#       lone_step  => sub that is given a number from 3 on and a statement, and returns the path
+#                     and the text of a migration that runs it outside a transaction,
+#       has_lock   => do two runs of the tool on one server exclude each other? );
 package Application;
 
 use strict;
@@ -41,6 +44,8 @@ sub test
 	subtest 'migrations are run on each node' => sub { on_each_node(%app) };
 	subtest 'migrations of one node reach the other' => sub { on_one_node(%app) };
 	subtest 'migrations are started on two nodes at once' => sub { at_once(%app) };
+	subtest 'releases run once' => sub { releases(%app) }
+	  if $app{lone_step};
 	subtest 'a node joins between them' => sub { joins_between(%app) }
 	  if $app{joins};
 	done_testing();
@@ -173,6 +178,79 @@ sub at_once
 				"round $round: all items, and no failure");
 		}
 	}
+	return;
+}
+
+# Runs the tool on both sides of a cut, first on the one that may not deploy.
+sub deploys_on_one_side
+{
+	my ($app, $g, $what) = @_;
+	my ($leader, $other) = $g->nodes;
+	my $before = outcome($app, $other);
+	$g->pause;
+	my $run = start($app, $other, @{ $app->{once} });
+	ok(!finish($run), "$what: the other side is refused");
+	like("$run->{out}$run->{err}", qr/without node.*PGOPTIONS/s, "$what: the tool shows the hint");
+	is(outcome($app, $other), $before, "$what: it has committed nothing");
+	run_ok("$what: the side of the leader deploys", $app, $leader, @{ $app->{once} });
+	my $after = outcome($app, $leader);
+	$g->resume;
+	$g->wait_converged;
+	run_ok("$what: the other side starts afterwards", $app, $other, @{ $app->{once} });
+	$g->wait_converged;
+	is(outcome($app, $_), $after, "$what: a single run on " . $_->name) for $g->nodes;
+	return;
+}
+
+# Releases during cuts, and on both nodes at once.  The leader's name does not sort first.
+sub releases
+{
+	my (%app) = @_;
+	my $g = new_group(names => [qw(q p)]);
+	my ($leader, $other) = $g->nodes;
+	my $project = PostgreSQL::Test::Utils::tempdir();
+	system('cp', '-a', "$app{dir}/.", $project) == 0 or die "cannot copy $app{dir}\n";
+	$app{dir} = $project;
+	my $number = 3;
+	my $add = sub {
+		my ($path, $text) = $app{lone_step}->($number++, $_[0]);
+		append_to_file("$project/$path", $text);
+	};
+	my $seed = sub { "INSERT INTO customer (name) SELECT '$_[0]' FROM pg_sleep($_[1])" };
+
+	run_ok('the first migration runs', \%app, $leader, @{ $app{first} });
+	$g->wait_converged;
+	deploys_on_one_side(\%app, $g, 'a release in transactions');
+	$add->('CREATE INDEX CONCURRENTLY customer_name ON customer (name)');
+	$add->($seed->('after an index', 0));
+	deploys_on_one_side(\%app, $g, 'a release that begins with CONCURRENTLY');
+
+	$g->pause;
+	run_ok('with nothing to migrate, it starts on ' . $_->name, \%app, $_, @{ $app{once} })
+	  for $g->nodes;
+	$add->($seed->('apart', 0));
+	$add->('ALTER TABLE customer ADD apart int');
+	run_ok('a release whose first step only writes rows is not refused at all',
+		\%app, $other, @{ $app{once} });
+	$add->('ALTER TABLE customer ADD overruled int');
+	{
+		local $ENV{PGOPTIONS} = '-c converge.ddl_consistency=one';
+		run_ok('the option of the hint overrules a refusal', \%app, $other, @{ $app{once} });
+	}
+	$g->resume;
+	$g->wait_converged;
+
+	# without a lock, two runs on one server would both write the rows too
+	my @steps = ($seed->('at once', 3), 'CREATE INDEX CONCURRENTLY ON customer (apart)');
+	@steps = ('CREATE INDEX CONCURRENTLY apart ON customer (apart)', $seed->('at once', 0))
+	  if !$app{has_lock};
+	$add->($_) for @steps;
+	ok(run_everywhere(\%app, $g->nodes), 'two runs at once succeed in the end');
+	$g->converged_ok('after all releases', 'customer', @{ $app{noted} });
+	is( $other->sql(q{SELECT string_agg(name, ', ' ORDER BY name) FROM customer}),
+		'after an index, apart, at once',
+		'each step has written its row once');
+	is(outcome(\%app, $other), outcome(\%app, $leader), 'both nodes have the same schema');
 	return;
 }
 

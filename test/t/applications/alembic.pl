@@ -13,6 +13,23 @@ my ($python) =
 plan skip_all => 'there is no Alembic (python3-alembic, python3-psycopg2)' unless $python;
 $ENV{PYTHONDONTWRITEBYTECODE} = 1;
 
+sub lone_step
+{
+	my ($n, $sql) = @_;
+	my $previous = $n == 3 ? '2_customers' : $n - 1;
+	return "versions/$n.py", <<"END";
+from alembic import op
+
+revision = "$n"
+down_revision = "$previous"
+
+
+def upgrade() -> None:
+    with op.get_context().autocommit_block():
+        op.execute("$sql")
+END
+}
+
 my @alembic = ($python, '-m', 'alembic.config');
 Application::test(
 	dir => abs_path(dirname(__FILE__) . '/../../apps/alembic'),
@@ -22,4 +39,5 @@ Application::test(
 	work => [ $python, 'work.py' ],
 	migrations => [ '1_items', '2_customers' ],
 	noted => ['alembic_version'],
-	joins => 1);
+	joins => 1,
+	lone_step => \&lone_step);
