@@ -118,8 +118,8 @@ sub outcome
 		'>', \my $schema)
 	  or die "pg_dump has failed\n";
 	return join "\n", (grep { /\S/ && !/^(--|\\)|INCREMENT BY|START WITH/ } split /\n/, $schema),
-	  map { "$_: " . $node->sql("SELECT count(*) FROM $_") } @{ $app->{noted} },
-	  @{ $app->{filled} // [] };
+	  map { "$_: " . $node->sql("SELECT count(*) FROM $_") }
+	  grep { $schema =~ /^CREATE TABLE public\.$_ /m } @{ $app->{noted} }, @{ $app->{filled} // [] };
 }
 
 # Runs the tool on all these nodes at the same moment, and again where it fails.
@@ -190,7 +190,7 @@ sub deploys_on_one_side
 	$g->pause;
 	my $run = start($app, $other, @{ $app->{once} });
 	ok(!finish($run), "$what: the other side is refused");
-	like("$run->{out}$run->{err}", qr/without node.*PGOPTIONS/s, "$what: the tool shows the hint");
+	like("$run->{out}$run->{err}", qr/migration .*without node "q"/, "$what: the tool says why");
 	is(outcome($app, $other), $before, "$what: it has committed nothing");
 	run_ok("$what: the side of the leader deploys", $app, $leader, @{ $app->{once} });
 	my $after = outcome($app, $leader);

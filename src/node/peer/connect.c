@@ -387,7 +387,8 @@ fail_attempt(CvgConnector *c, const char *problem)
 	appendStringInfo(&c->problems, "%s%s", c->problems.len > 0 ? "\n" : "", problem);
 
 	/* libpq passes on the errno of connect() only as text */
-	c->may_run += strstr(problem, strerror(ECONNREFUSED)) == NULL;
+	c->may_run += strstr(problem, strerror(ECONNREFUSED)) == NULL &&
+		(c->host->host[0] != '/' || strstr(problem, strerror(ENOENT)) == NULL);
 	close_attempt(c);
 	c->step = STEP_NEXT;
 }

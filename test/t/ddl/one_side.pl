@@ -196,6 +196,21 @@ $london->wait_for(
 	WHERE node_name = 'paris' AND (SELECT count(*) FROM converge.check()) > 0}, '[]');
 $g->wait_converged;
 
+# --- a node dies while it joins -------------------------------------------------------------------
+my $holder = $g->server->background_psql($g->database('aachen', 'OWNER shop')->name);
+$holder->query_safe('BEGIN; LOCK converge.copying IN SHARE MODE');
+my $joiner = $g->server->background_psql('aachen', on_error_stop => 0);
+$joiner->query_until(qr/started/, "\\echo started\n" . $g->join_call('aachen', 'london') . ";\n");
+$g->node('aachen')
+  ->wait_for(q{SELECT count(*) > 0 FROM pg_locks WHERE relation = 'converge.copying'::regclass
+	AND NOT granted});
+$g->take_down($_) for qw(aachen paris);
+$_->{run}->kill_kill for $holder, $joiner;
+allowed_ok($london, backfill(), 'a node that has not joined does not count');
+$g->bring_up('paris');
+$london->sql(q{SELECT converge.forget_peer('aachen')});
+$g->wait_converged;
+
 # --- a node behind NAT has the first name ---------------------------------------------------------
 $_->sql("SELECT converge.grant_peer('courier')") for $london, $paris;
 $london->sql("SELECT converge.add_peer('bath', 'inbound user=courier')");
