@@ -119,7 +119,8 @@ sub outcome
 	  or die "pg_dump has failed\n";
 	return join "\n", (grep { /\S/ && !/^(--|\\)|INCREMENT BY|START WITH/ } split /\n/, $schema),
 	  map { "$_: " . $node->sql("SELECT count(*) FROM $_") }
-	  grep { $schema =~ /^CREATE TABLE public\.$_ /m } @{ $app->{noted} }, @{ $app->{filled} // [] };
+	  grep { $schema =~ /^CREATE TABLE public\.$_ /m } @{ $app->{noted} },
+	  @{ $app->{filled} // [] };
 }
 
 # Runs the tool on all these nodes at the same moment, and again where it fails.

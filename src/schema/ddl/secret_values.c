@@ -133,15 +133,17 @@ is_in_key(const RandomColumn *column)
 	return found;
 }
 
-Oid
-cvg_table_with_random_values(void)
+List *
+cvg_tables_with_random_values(void)
 {
+	List	   *tables = NIL;
+
 	foreach_ptr(RandomColumn, column, random_columns)
 	{
-		if (remains(column) && !cvg_table_is_new(column->relid))
-			return column->relid;
+		if (remains(column))
+			tables = lappend_oid(tables, column->relid);
 	}
-	return InvalidOid;
+	return tables;
 }
 
 /* Refuse to commit random values that others can compute. */

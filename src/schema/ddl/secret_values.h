@@ -10,7 +10,9 @@
 
 #include "node/compat.h"
 
-/* Return a table whose rows have got such values, and that is older than the transaction; or 0. */
-extern Oid	cvg_table_with_random_values(void);
+#include "nodes/pg_list.h"
+
+/* Return the OIDs of the tables whose rows have got such values. */
+extern List *cvg_tables_with_random_values(void);
 
 #endif							/* CVG_DDL_SECRET_VALUES_H */

@@ -143,8 +143,10 @@ add_rows(Writes *writes, const CvgWrittenTable *table, List *missed)
 static Writes
 find_writes(List *missed)
 {
-	Writes		writes = {.filled = cvg_table_with_random_values()};
+	Writes		writes = {0};
 
+	foreach_oid(relid, cvg_tables_with_random_values())
+		writes.filled = predates_cut(relid, missed) ? relid : writes.filled;
 	foreach_ptr(CvgWrittenTable, table, cvg_written_tables())
 	{
 		Oid			relid = table->rootid;

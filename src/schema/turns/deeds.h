@@ -24,7 +24,7 @@ typedef struct CvgDeeds
 
 /*
  * Return the deeds of this transaction, which is about to commit.  "missed" has the names (String)
- * of the nodes of the other side, and a tool's table that none of them can have does not count.
+ * of the nodes of the other side, and a table that none of them can have does not count.
  * With NIL, return all that may count, which takes no search.
  */
 extern CvgDeeds cvg_deeds_of_transaction(List *missed);

@@ -107,6 +107,8 @@ my @allowed = (
 	'the next migration of that tenant' => 'SELECT FROM acme.schema_migrations;
 		CREATE TABLE acme.role (id int PRIMARY KEY); INSERT INTO acme.role VALUES (1);
 		INSERT INTO acme.schema_migrations VALUES (2)',
+	'random values in a table of that tenant' =>
+	  'ALTER TABLE acme.account ADD t uuid DEFAULT gen_random_uuid()',
 	'a new table beside an ordinary write' =>
 	  'CREATE TABLE tenant (id int PRIMARY KEY); INSERT INTO item VALUES (2, 0)',
 	'a new column beside an update of another' =>
@@ -201,8 +203,8 @@ my $holder = $g->server->background_psql($g->database('aachen', 'OWNER shop')->n
 $holder->query_safe('BEGIN; LOCK converge.copying IN SHARE MODE');
 my $joiner = $g->server->background_psql('aachen', on_error_stop => 0);
 $joiner->query_until(qr/started/, "\\echo started\n" . $g->join_call('aachen', 'london') . ";\n");
-$g->node('aachen')
-  ->wait_for(q{SELECT count(*) > 0 FROM pg_locks WHERE relation = 'converge.copying'::regclass
+$g->node('aachen')->wait_for(
+	q{SELECT count(*) > 0 FROM pg_locks WHERE relation = 'converge.copying'::regclass
 	AND NOT granted});
 $g->take_down($_) for qw(aachen paris);
 $_->{run}->kill_kill for $holder, $joiner;

@@ -9,7 +9,12 @@ my $g = Group->new(roles => 'CREATE ROLE shop; CREATE ROLE guest');
 my ($a, $b, $c) = map { $g->database($_, 'OWNER shop') } qw(a b c);
 my $token = 'ADD token uuid NOT NULL DEFAULT gen_random_uuid()';
 
-sub shop { my ($node, $sql) = @_; return $node->sql("SET ROLE shop; $sql") }
+# Several disconnected nodes are to add the same random values.
+sub shop
+{
+	my ($node, $sql) = @_;
+	return $node->sql("SET ROLE shop; SET converge.ddl_consistency = one; $sql");
+}
 
 sub tokens { my ($node, $table) = @_; return split /\n/, $node->sql("SELECT token FROM $table") }
 
