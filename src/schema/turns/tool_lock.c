@@ -9,7 +9,7 @@
  *
  * We take an exclusive advisory lock for a tool's if it is held while a session reads versions, and
  * that session has not used the application's tables yet.  At the session's first write it gets a
- * migrator of its own (core/schema/turns.h), with a claim on the lock's key, which lasts until the
+ * migrator of its own (core/schema/turns.h), with a claim which lasts until the
  * lock is released.  A tool that finds nothing to do thus asks no other node.
  *
  * The second tool waits only briefly, and then fails.  It has locked tables by then that the first
@@ -38,6 +38,7 @@
 #include "storage/ipc.h"
 #include "storage/log/attach.h"
 #include "storage/table/user_tables.h"
+#include "utils/lsyscache.h"
 
 bool		cvg_tool_lock_is_due = false;
 
@@ -144,12 +145,14 @@ cvg_tool_lock_find(void)
 		cvg_arm_lastingly(CVG_ON_TOOL_LOCK);
 }
 
-/* Return the name in the lock's claim.  It leaves out the database, whose OID differs by node. */
+/*
+ * Return the name in the lock's claim, which follows from that of the version table.  The lock's
+ * key would not do: tools derive it from the name of the database, which may differ by node.
+ */
 static uint32
 claim_name(void)
 {
-	return cvg_claim_name("pg_locks", psprintf("%u %u %u", lock.tag.locktag_field2,
-											   lock.tag.locktag_field3, lock.tag.locktag_field4));
+	return cvg_claim_name("pg_locks", cvg_qualified_name(cvg_tool_session().versions));
 }
 
 /* Add a migrator with the claim to the node's turn, and return it; NULL if there is no room. */
@@ -223,7 +226,8 @@ cvg_tool_lock_claim(void)
 	CvgMigrator *migrator;
 	CvgDb	   *db;
 
-	if (!cvg_tool_lock_is_due || !cvg_sends_commands() || cvg_own_branch() != NULL || !is_held())
+	if (!cvg_tool_lock_is_due || !cvg_sends_commands() || cvg_own_branch() != NULL || !is_held() ||
+		get_rel_name(cvg_tool_session().versions) == NULL)
 		return;
 	db = cvg_db();
 	(void) cvg_members_known_soon(db);
@@ -235,7 +239,7 @@ cvg_tool_lock_claim(void)
 		ereport(ERROR,
 				(errcode(ERRCODE_T_R_SERIALIZATION_FAILURE),
 				 errmsg("could not serialize access due to a migration of another node"),
-				 errdetail("A migration tool is running there, with the same advisory lock."),
+				 errdetail("A migration tool is running there, under an advisory lock."),
 				 errhint("Start the migration again when that one has ended.")));
 	}
 	cvg_tool_lock_is_due = false;

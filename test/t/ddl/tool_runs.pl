@@ -144,7 +144,7 @@ is(run($paris, $lock, $read, $_), '3 40001', "so does one that starts between tw
 is(run($paris, $lock, $read), 'ok', 'one with nothing to do ends');
 is(run($paris, $read, 'INSERT INTO item DEFAULT VALUES'), 'ok', 'an application is not held up');
 is(run($paris, 'SELECT pg_advisory_lock(1)', $read, 'INSERT INTO item DEFAULT VALUES'),
-	'ok', 'nor is one with another lock');
+	'3 40001', 'the key of the lock may differ between nodes');
 
 # the lock is on a connection of its own, which is opened later
 my ($worker, $locker) = map { session($paris) } 1, 2;
