@@ -24,6 +24,9 @@ use IPC::Run ();
 use PostgreSQL::Test::Utils;
 use Test::More;
 
+# The key of an advisory lock with which a test holds a step back.
+my $GATE = 7;
+
 # A copy of a project of Node.js in test/apps, with its packages; or nothing, and why.
 sub node_project
 {
@@ -203,6 +206,26 @@ sub deploys_on_one_side
 	return;
 }
 
+# Starts the tool on both nodes, and holds a step back until each run has reached it or has ended.
+sub meet_at_gate
+{
+	my ($app, $g) = @_;
+	my @gates = map { $_->server->background_psql($_->dbname) } $g->nodes;
+	$_->query_safe("SELECT pg_advisory_lock($GATE)") for @gates;
+	my @runs = map { start($app, $_, @{ $app->{once} }) } $g->nodes;
+	Converge::wait_until(
+		'both runs wait or have ended',
+		sub {
+			$_->{harness}->pump_nb for grep { $_->{harness}->pumpable } @runs;
+			return ($g->nodes)[0]
+			  ->sql(q{SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND NOT granted})
+			  == grep { $_->{harness}->pumpable } @runs;
+		});
+	$_->quit for @gates;
+	is(scalar(grep { finish($_) } @runs), 1, 'of two runs at once, only one gets through');
+	return;
+}
+
 # Releases during cuts, and on both nodes at once.  The leader's name does not sort first.
 sub releases
 {
@@ -217,19 +240,21 @@ sub releases
 		my ($path, $text) = $app{lone_step}->($number++, $_[0]);
 		append_to_file("$project/$path", $text);
 	};
-	my $seed = sub { "INSERT INTO customer (name) SELECT '$_[0]' FROM pg_sleep($_[1])" };
+	my $seed = sub {
+		"INSERT INTO customer (name) SELECT '$_[0]' FROM pg_advisory_xact_lock_shared($GATE)";
+	};
 
 	run_ok('the first migration runs', \%app, $leader, @{ $app{first} });
 	$g->wait_converged;
 	deploys_on_one_side(\%app, $g, 'a release in transactions');
 	$add->('CREATE INDEX CONCURRENTLY customer_name ON customer (name)');
-	$add->($seed->('after an index', 0));
+	$add->($seed->('after an index'));
 	deploys_on_one_side(\%app, $g, 'a release that begins with CONCURRENTLY');
 
 	$g->pause;
 	run_ok('with nothing to migrate, it starts on ' . $_->name, \%app, $_, @{ $app{once} })
 	  for $g->nodes;
-	$add->($seed->('apart', 0));
+	$add->($seed->('apart'));
 	$add->('ALTER TABLE customer ADD apart int');
 	run_ok('a release whose first step only writes rows is not refused at all',
 		\%app, $other, @{ $app{once} });
@@ -242,10 +267,11 @@ sub releases
 	$g->wait_converged;
 
 	# without a lock, two runs on one server would both write the rows too
-	my @steps = ($seed->('at once', 3), 'CREATE INDEX CONCURRENTLY ON customer (apart)');
-	@steps = ('CREATE INDEX CONCURRENTLY apart ON customer (apart)', $seed->('at once', 0))
+	my @steps = ($seed->('at once'), 'CREATE INDEX CONCURRENTLY ON customer (apart)');
+	@steps = ('CREATE INDEX CONCURRENTLY apart ON customer (apart)', $seed->('at once'))
 	  if !$app{has_lock};
 	$add->($_) for @steps;
+	meet_at_gate(\%app, $g) if $app{has_lock};
 	ok(run_everywhere(\%app, $g->nodes), 'two runs at once succeed in the end');
 	$g->converged_ok('after all releases', 'customer', @{ $app{noted} });
 	is( $other->sql(q{SELECT string_agg(name, ', ' ORDER BY name) FROM customer}),

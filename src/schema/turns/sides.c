@@ -16,6 +16,7 @@
 #include "core/members/gossip.h"
 #include "core/members/quorum.h"
 #include "node/catalog/members.h"
+#include "node/catalog/notes.h"
 #include "node/catalog/refusals.h"
 #include "node/catalog/roster.h"
 #include "node/catalog/versions.h"
@@ -176,6 +177,9 @@ find_side(void)
 			};
 	}
 	side.leader = cvg_lead_view();
+
+	/* just after a start, the appointment is yet to be read, and the name must not decide */
+	side.leader.exists = side.leader.exists || cvg_note_kind_exists("leader");
 	side.verdict = cvg_side_verdict(nodes, n, (CvgSideLeader) {
 		side.leader.exists ? NameStr(side.leader.name) : NULL, side.leader.serves
 	}, &missed);
@@ -202,6 +206,8 @@ explain(const Side *side)
 	switch (side->verdict)
 	{
 		case CVG_SIDE_LACKS_LEADER:
+			if (leader[0] == '\0')
+				return "This side has only half of the nodes, and has yet to learn who leads.";
 			return psprintf("This side has only half of the nodes, and not the leader, \"%s\".",
 							leader);
 		case CVG_SIDE_LEADER_WAITS:

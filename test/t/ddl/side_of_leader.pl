@@ -45,6 +45,7 @@ $paris->sql(q{SELECT converge.set_leader('london')});
 only_leader_deploys($london, $paris);
 
 # --- the leader is down ---------------------------------------------------------------------------
+$london->wait_for('SELECT count(*) FROM converge.own_lead WHERE was_alone', '0');
 $london->server->stop('immediate');
 my $call;
 Converge::wait_until('the error names force',
@@ -58,7 +59,7 @@ $paris->sql('ALTER ROLE replicator NOLOGIN');
 $london->start;
 like(
 	deploy($london),
-	qr/the leader, "london", does not serve/,
+	qr/the leader, "london", does not serve|yet to learn who leads/,
 	'a leader that may have been replaced does not deploy');
 $paris->sql('ALTER ROLE replicator LOGIN');
 $paris->resume('london');
