@@ -28,6 +28,7 @@
 #include "node/shmem/member_slots.h"
 #include "node/shmem/peer_slots.h"
 #include "node/sql/db_settings.h"
+#include "schema/notes/note_kinds.h"
 #include "schema/send/own_steps.h"
 #include "schema/send/send_command.h"
 #include "schema/turns/deeds.h"
@@ -179,7 +180,7 @@ find_side(void)
 	side.leader = cvg_lead_view();
 
 	/* just after a start, the appointment is yet to be read, and the name must not decide */
-	side.leader.exists = side.leader.exists || cvg_note_kind_exists("leader");
+	side.leader.exists = side.leader.exists || cvg_note_kind_exists(CVG_LEADER_NOTE);
 	side.verdict = cvg_side_verdict(nodes, n, (CvgSideLeader) {
 		side.leader.exists ? NameStr(side.leader.name) : NULL, side.leader.serves
 	}, &missed);
