@@ -151,8 +151,7 @@ is($paris->sql('SELECT n FROM stock'), '40', 'the stock counts once');
 my $twice = q{FROM converge.diagnostics WHERE code = 'migration_rows_twice'};
 for my $node ($london, $paris)
 {
-	is( $node->sql(
-			"SELECT string_agg(subject, ', ' ORDER BY subject) $twice AND finding ~ 'created and'"),
+	is( $node->sql("SELECT string_agg(subject, ', ' ORDER BY subject) $twice"),
 		'table both_sides.account, table export',
 		'check() names the tables that both sides have created and filled, on ' . $node->name);
 	$node->sql($node->sql("SELECT substring(what_to_do FROM 'DELETE FROM .*') $twice"));

@@ -73,7 +73,7 @@ WHERE i.inhdetachpending
 -- needs: converge.conflict_log
 SELECT 'warn' AS level,
     format('table %s', l.relid::regclass) AS subject,
-    format(CASE WHEN bool_or(l.conflict_type = 'created_twice')
+    format(CASE WHEN bool_and(l.conflict_type = 'created_twice')
             THEN 'node "%s" has also created and filled it, so the rows of both are in one table, '
                 'and may exist twice%s'
             ELSE 'node "%s" has run the same migration, so the rows that it inserted may exist '
