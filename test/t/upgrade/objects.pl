@@ -82,8 +82,8 @@ is( $server->safe_psql(
 			SELECT relname, obj_description(oid, 'pg_class') FROM pg_class
 			WHERE relnamespace = 'converge'::regnamespace AND relkind = 'v') o (name, comment)
 			WHERE comment ~ '^internal'}),
-	'has_objects lead',
-	'of the internal views and functions, converge has only those that peers call');
+	'has_objects',
+	'of the internal views and functions, converge has only the one that peers call');
 
 $server->safe_psql('new', 'DROP EXTENSION pg_converge');
 is($server->safe_psql('new', "SELECT to_regnamespace('converge_internal') IS NULL"),
