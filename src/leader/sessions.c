@@ -34,7 +34,9 @@
 #include "node/backend/worker_xact.h"
 #include "node/guc.h"
 #include "node/sql/internal_schema.h"
+#include "node/sql/sql.h"
 #include "replication/logicalworker.h"
+#include "replication/reports/db_state.h"
 #include "steps.h"
 #include "storage/ipc.h"
 #include "tcop/cmdtag.h"
@@ -231,6 +233,14 @@ end_session(void)
 			 errhint("Connect to the leader, or turn %s off in the session.", CVG_REQUIRE_LEADER)));
 }
 
+/* Is this session restoring a dump, which may have set the setting, where there is no group yet? */
+static bool
+restores_dump(void)
+{
+	return cvg_has_dump_settings() &&
+		(cvg_db_state() == CVG_DB_NO_NODE || cvg_db_state() == CVG_DB_WAITING);
+}
+
 /* The session is about to use the database, and has not been let in.  Admit it, or end it. */
 static void
 use_database(void)
@@ -239,11 +249,11 @@ use_database(void)
 
 	if (own_call_depth > 0 || is_spared || creating_extension || IsInParallelMode())
 		return;
-	if (!admit())
+	if (!admit() && !restores_dump())
 		end_session();
 
 	/* an earlier snapshot lacks the last commits of the old leader */
-	if (is_new && IsolationUsesXactSnapshot() &&
+	if (is_new && slot != NULL && IsolationUsesXactSnapshot() &&
 		GetCurrentTransactionStartTimestamp() < cvg_db_lead_unlocked(cvg_db_peek())->reign_began)
 		end_session();
 	set_held(false);

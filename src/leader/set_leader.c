@@ -290,9 +290,15 @@ look(CvgLeadFacts *facts)
 	CvgDbState	state = cvg_db_state();
 	int64		until;
 
-	if (state != CVG_DB_NO_NODE && db != NULL && cvg_db_lead_unlocked(db)->is_loaded)
-		return cvg_lead_settle(db, facts);
 	*facts = (CvgLeadFacts) {0};
+	if (state != CVG_DB_NO_NODE && db != NULL)
+	{
+		bool		is_loaded = cvg_db_lead_unlocked(db)->is_loaded;
+		CvgLeadVerdict verdict = cvg_lead_settle(db, facts);
+
+		if (is_loaded)
+			return verdict;
+	}
 	strlcpy(facts->me, cvg_node_name, sizeof(facts->me));
 	if (state == CVG_DB_MEMBER || state == CVG_DB_STANDBY)
 		facts->applied = cvg_appointment_read();

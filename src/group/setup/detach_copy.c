@@ -18,6 +18,7 @@
 #include "node/catalog/node.h"
 #include "node/catalog/refusals.h"
 #include "node/catalog/roster.h"
+#include "node/catalog/versions.h"
 #include "node/guc.h"
 #include "node/shmem/lead.h"
 #include "node/shmem/manager_state.h"
@@ -89,11 +90,21 @@ await_manager_end(void)
 	}
 }
 
+/* Does the server, this database or a role have sessions ask for the leader? */
+static bool
+asks_for_leader(void)
+{
+	return cvg_trusted_sql("SELECT FROM converge_internal.leader_defaults WHERE asks", "") > 0;
+}
+
 void
 cvg_detach_copy(const char *args)
 {
+	bool		asks;
+
 	cvg_step_begin();
 	check_is_copy();
+	asks = cvg_installed(CVG_CAP_LEADER) && asks_for_leader();
 
 	/* values are stored and not reset, since the server's must not come into effect */
 	cvg_db_setting_store("converge.node_name", "");
@@ -108,7 +119,10 @@ cvg_detach_copy(const char *args)
 	ForceSyncCommit();
 	cvg_step_commit();
 	await_manager_end();
-	ereport(NOTICE, (errmsg("this database is now an ordinary one, and replicates nothing")));
+	ereport(NOTICE,
+			(errmsg("this database is now an ordinary one, and replicates nothing"),
+			 asks ? errhint("It has no leader, so that no client of the group uses it by mistake. "
+							"To use it, turn converge.require_leader off.") : 0));
 }
 
 /* converge.detach_copy(): have the setup worker run cvg_detach_copy(). */

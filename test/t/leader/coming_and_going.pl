@@ -18,6 +18,12 @@ $g->sync;
 	my ($dump) = PostgreSQL::Test::Utils::run_command([ 'pg_dump', $london->connstr ]);
 	like($dump, qr/^1\tkept$/m, 'pg_dump works on a node that does not lead');
 	unlike($dump, qr/"term"/, 'a dump has no appointment');
+	my $file = PostgreSQL::Test::Utils::tempdir() . '/dump.sql';
+	PostgreSQL::Test::Utils::append_to_file($file, $dump);
+	$tokyo->sql('CREATE DATABASE restored TEMPLATE template0');
+	$tokyo->server->command_ok(
+		[ qw(psql -Xq -v ON_ERROR_STOP=1 -d restored -f), $file ],
+		'a dump is restored although the setting is on');
 }
 $paris->server->backup('base');
 my $server = PostgreSQL::Test::Cluster->new('standby');
