@@ -13,5 +13,5 @@ while (my $sql = readline STDIN)
 	$db ||= DBI->connect("dbi:Pg:$conninfo", $role, '', { PrintError => 0, PrintWarn => 0 });
 	my ($value) = $db ? $db->selectrow_array($sql) : ();
 	print $value // 'failed: ' . DBI->errstr =~ s/\n/ /gr, "\n";
-	undef $db if !defined $value && $db && $db->pg_socket < 0;
+	undef $db if !defined $value && $db && $db->{pg_socket} < 0;
 }

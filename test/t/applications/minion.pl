@@ -1,5 +1,5 @@
-# A queue by a library, Minion, with a worker at each of three nodes, and nothing added but the
-# setting for its role.  While the lead moves, no job runs twice, and each runs in the end.
+# A queue by a library, Minion, with a worker at each of three nodes, whose role asks for the
+# leader.  While the lead moves, no job runs twice.
 use strict;
 use warnings;
 use Converge;
@@ -8,7 +8,8 @@ use Test::More;
 
 plan skip_all => 'there is no Minion' unless eval { require Minion; require Mojo::Pg; 1 };
 
-my $g = Converge->new_group(names => [qw(paris london tokyo)]);
+# Minion makes that table unlogged, which a replicated one cannot be.
+my $g = Converge->new_group(names => [qw(paris london tokyo)], exclude => ['minion_workers']);
 my ($paris, $london, $tokyo) = my @nodes = $g->nodes;
 my $stop = PostgreSQL::Test::Utils::tempdir() . '/stop';
 $_->sql("ALTER ROLE $Converge::owner SET converge.require_leader = on") for @nodes;
