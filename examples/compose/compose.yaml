@@ -6,6 +6,7 @@ x-variables: &variables
   CONVERGE_PASSWORD: ${REPLICATOR_PASSWORD:?set it in .env}
   CONVERGE_OWNER: shop
   CONVERGE_OWNER_PASSWORD: ${SHOP_PASSWORD:?set it in .env}
+  CONVERGE_REQUIRE_LEADER: ${REQUIRE_LEADER:-off}
   # The default as of PostgreSQL 18.  Older images would keep their data outside of the volume.
   PGDATA: /var/lib/postgresql/${PG_MAJOR:-18}/docker
 

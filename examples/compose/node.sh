@@ -2,6 +2,7 @@
 # pg_converge_node [OPTION...]: run the server of the postgres image as a node of a group.
 # pg_converge_node --ready: succeed if that node is ready for clients.
 # pg_converge_node --member: succeed if it is a member in service, even one that is alone or behind.
+# pg_converge_node --leader: succeed if it is the leader, and serves.
 #
 # "In containers" in docs/start/install.md lists the variables.  The node is the database POSTGRES_DB.
 #
@@ -48,6 +49,7 @@ sql()
 (
 	mapfile -t server <"$PGDATA/postmaster.pid" || exit
 	unset "${!PG@}"
+	export PGOPTIONS='-c converge.require_leader=off'
 	# psql would take a name with "=" for a connection string
 	PGDATABASE=$database PGPASSWORD=$superuser_password psql -XqAtw -v ON_ERROR_STOP=1 \
 		-h "${server[4]:?the server has no socket}" -p "${server[3]}" -U "$superuser" "$@"
@@ -56,6 +58,7 @@ sql()
 case ${1:-} in
 	--ready) check='converge.ready()' ;;
 	--member) check="converge.node_state() = 'member' AND current_setting('converge.ready')::bool" ;;
+	--leader) check='converge.is_leader()' ;;
 	*) check= ;;
 esac
 if [ -n "$check" ]; then
@@ -65,7 +68,7 @@ fi
 
 if [ "${0##*/}" != postgres ]; then
 	# The entrypoint gives up the rights of root, which the files may need.
-	for name in NODE_NAME PEERS PASSWORD OWNER OWNER_PASSWORD OPTIONS; do
+	for name in NODE_NAME PEERS PASSWORD OWNER OWNER_PASSWORD OPTIONS REQUIRE_LEADER; do
 		value=$(variable "CONVERGE_$name")
 		export "CONVERGE_$name=$value"
 	done
@@ -105,6 +108,7 @@ SET client_min_messages = warning;
 \getenv password CONVERGE_PASSWORD
 \getenv owner CONVERGE_OWNER
 \getenv owner_password CONVERGE_OWNER_PASSWORD
+\getenv require_leader CONVERGE_REQUIRE_LEADER
 SELECT format('%s ROLE %I LOGIN %s', CASE WHEN r.oid IS NULL THEN 'CREATE' ELSE 'ALTER' END,
     name, 'PASSWORD ' || quote_literal(nullif(password, '')))
 FROM (VALUES ('replicator', :'password'), (:'owner', :'owner_password')) v (name, password)
@@ -113,6 +117,8 @@ WHERE name <> '' \gexec
 SELECT format('ALTER DATABASE %I OWNER TO %I', datname, :'owner') FROM pg_database
 WHERE datname = current_database() AND pg_get_userbyid(datdba) = current_user
     AND :'owner' <> '' AND (:'first_start' OR to_regnamespace('converge') IS NULL) \gexec
+SELECT format('ALTER DATABASE %I SET converge.require_leader = %L', current_database(), :'require_leader')
+WHERE :'require_leader' <> '' \gexec
 
 -- The scripts of the first start have run as the superuser.  Their views and functions may need
 -- its rights, so the owner gets only tables, and the right to use their schemas and views.

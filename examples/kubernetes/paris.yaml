@@ -12,6 +12,9 @@ spec:
     initdb:
       database: shop
       owner: app
+      # Only for this role: the operator's own sessions have to write on every node.
+      postInitApplicationSQL:
+        - ALTER ROLE app IN DATABASE shop SET converge.require_leader = on
   managed:
     roles:
       - name: replicator

@@ -183,4 +183,22 @@ as_app('london', 'UPDATE page SET hits = hits + 1');
 Converge::wait_until('a node that starts from a dump replicates',
 	sub { as_app('paris', 'SELECT hits FROM page') eq '6' });
 
+# --- only the leader serves ---
+for my $name (qw(paris london))
+{
+	stop($name);
+	start($name, '', 'CONVERGE_REQUIRE_LEADER=on');
+	wait_until_ready($name);
+}
+for my $move ([qw(london paris)], [qw(paris london)])
+{
+	my ($leader, $other) = @$move;
+	as_role($other, 'boss', 'first', "SELECT converge.set_leader('$leader')");
+	ok(passes($leader, '--leader') && !passes($other, '--leader'), "only $leader passes as leader");
+	is(as_app($leader, 'SELECT hits FROM page'), 6, "$leader serves the application");
+	Converge::wait_until("$other sends it on",
+		sub { as_app($other, 'SHOW transaction_read_only') eq 'on' });
+	ok(passes($other, '--member'), "$other is healthy all the same");
+}
+
 done_testing();

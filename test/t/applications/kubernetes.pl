@@ -74,6 +74,7 @@ END
 	$primary->start;
 	$primary->safe_psql('postgres',
 		"CREATE ROLE $owner LOGIN; CREATE DATABASE $database OWNER $owner");
+	$primary->safe_psql($database, $manifest =~ /postInitApplicationSQL:\s+- (.*)/);
 	$primary->backup('copy');
 	$standby->init_from_backup($primary, 'copy', has_streaming => 1);
 	$standby->start;
@@ -123,5 +124,10 @@ $paris_standby->wait_for('SELECT converge.ready()');
 $_->sql($order) for $paris_standby, $london;
 ok($_->happens($orders, '4'), $_->name . ' has all orders after the failover')
   for $paris_standby, $london;
+
+my $as_app = 'SHOW transaction_read_only';
+local $Converge::owner = 'app';
+ok($paris_standby->as_owner->happens($as_app, 'off'), 'the new primary leads, and serves the role');
+is($london->as_owner->sql($as_app), 'on', 'the other node sends the role on');
 
 done_testing();
