@@ -74,6 +74,7 @@
 #include "replication/reports/reports.h"
 #include "replication/session/vote_request.h"
 #include "schema/notes/erasures.h"
+#include "schema/turns/tool_lock.h"
 #include "storage/log/attach.h"
 #include "storage/log/changelog.h"
 #include "storage/loss/deleted_parents.h"
@@ -703,6 +704,7 @@ static Task tasks[] = {
 	{"remove row states of former tables", drop_row_states, 5000},
 	{"remove old bids for globally unique values", cvg_bids_tend, 10000},
 	{"release unused leases", cvg_own_leases_tend, 5000},
+	{"end the claims of migration tools", cvg_tool_locks_tend, 250},
 	{"let this node write again", cvg_own_past_tend, 5000},
 	{"move the rights of bounded counters", cvg_rights_tend, 500},
 	{NULL},						/* see cvg_janitor_add() */

@@ -25,6 +25,7 @@ static const struct
 	const char *table;
 	const char *column;
 	bool		lacks_versions; /* it has only a lock, a log or settings */
+	Oid			type;			/* of the column, if its name is too common as well */
 }			migration_tables[] =
 {
 	{"__diesel_schema_migrations", NULL},
@@ -65,7 +66,7 @@ static const struct
 	{"migrations", "currentversion"},	/* Ghost */
 	{"migrations", "executed_at"},
 	{"migrations", "migration"},
-	{"migrations", "timestamp"},	/* TypeORM */
+	{"migrations", "timestamp", false, INT8OID},	/* TypeORM */
 	{"migrations_lock", "locked", true},
 	{"mikro_orm_migrations", NULL},
 	{"payload_migrations", NULL},
@@ -90,9 +91,9 @@ static const struct
 	{"versioninfo", "appliedon"}	/* FluentMigrator */
 };
 
-/* Does a table have a column of this name, ignoring case? */
+/* Does a table have a column of this name, ignoring case, and of this type if one is given? */
 static bool
-has_column(Oid relid, const char *column)
+has_column(Oid relid, const char *column, Oid type)
 {
 	Relation	rel = table_open(relid, AccessShareLock);
 	bool		found = false;
@@ -101,7 +102,8 @@ has_column(Oid relid, const char *column)
 	{
 		Form_pg_attribute att = TupleDescAttr(RelationGetDescr(rel), i);
 
-		found = !att->attisdropped && pg_strcasecmp(NameStr(att->attname), column) == 0;
+		found = !att->attisdropped && pg_strcasecmp(NameStr(att->attname), column) == 0 &&
+			(!OidIsValid(type) || att->atttypid == type);
 	}
 	table_close(rel, AccessShareLock);
 	return found;
@@ -116,7 +118,8 @@ find_table(Oid relid)
 	for (int i = 0; name != NULL && i < lengthof(migration_tables); i++)
 	{
 		if (pg_strcasecmp(name, migration_tables[i].table) == 0 &&
-			(migration_tables[i].column == NULL || has_column(relid, migration_tables[i].column)))
+			(migration_tables[i].column == NULL ||
+			 has_column(relid, migration_tables[i].column, migration_tables[i].type)))
 			return i;
 	}
 	return -1;

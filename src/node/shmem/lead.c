@@ -186,5 +186,8 @@ cvg_lead_hear(CvgDb *db, const CvgMemberSlot *member, const CvgAppointment *befo
 		cvg_appointment_compare(&member->appointment, &lead->facts.applied) >= 0)
 		lead->served_at = cvg_boot_clock();
 	lead->facts.is_cleared |= clears;
-	return clears || (before != NULL && cvg_appointment_compare(before, &member->appointment) != 0);
+
+	/* the manager has to record at once that this node is no longer alone */
+	return clears || (is_direct && lead->noted_alone > 0) ||
+		 (before != NULL && cvg_appointment_compare(before, &member->appointment) != 0);
 }

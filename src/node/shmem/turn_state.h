@@ -126,6 +126,7 @@ typedef struct CvgTurnState
 	int			nwaiters;		/* sessions that wait; see migration_waiters.h */
 	int64		wanted_at;		/* when any node last had a migrator, by cvg_boot_clock() */
 	CvgTurn		own;			/* this node's turn */
+	int64		lapses_at[CVG_MAX_MIGRATORS];	/* for its migrators, or 0; see turns/tool_lock.c */
 	CvgPassedOver passed_over[CVG_MAX_MEMBERS]; /* by member slot */
 
 	/* the first nholds are in use; only the manager changes them, but for applied_until */

@@ -52,6 +52,7 @@ typedef struct OwnStep
 	bool		is_concurrent_refresh;
 	List	   *altered;		/* OIDs of the tables whose columns it has changed */
 	Oid			copy;			/* the table that it has filled, as CREATE TABLE AS */
+	Oid			likeness;		/* the table that it has created with LIKE */
 } OwnStep;
 
 /* This transaction's steps (OwnStep *), in TopTransactionContext. */
@@ -172,6 +173,23 @@ void
 cvg_step_has_copied(const char *id, Oid relid)
 {
 	find_step(id)->copy = relid;
+}
+
+void
+cvg_step_has_created_like(const char *id, Oid relid)
+{
+	find_step(id)->likeness = relid;
+}
+
+bool
+cvg_steps_create_like(Oid relid)
+{
+	foreach_ptr(OwnStep, own, steps)
+	{
+		if (own->likeness == relid)
+			return true;
+	}
+	return false;
 }
 
 bool

@@ -27,6 +27,12 @@ extern void cvg_step_has_copied(const char *id, Oid relid);
 /* Has a step of this transaction made a table that way? */
 extern bool cvg_steps_copy_into(Oid relid);
 
+/* Say that the step with this id has created this table with LIKE, as for a future partition. */
+extern void cvg_step_has_created_like(const char *id, Oid relid);
+
+/* Has a step of this transaction created a table that way? */
+extern bool cvg_steps_create_like(Oid relid);
+
 /* Return the touches (CvgTouch *) of all steps of this transaction. */
 extern List *cvg_steps_touches(void);
 

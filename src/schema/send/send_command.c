@@ -479,6 +479,18 @@ cvg_copies_rows(Node *stmt)
 	return IsA(stmt, CreateTableAsStmt) && ((CreateTableAsStmt *) stmt)->objtype == OBJECT_TABLE;
 }
 
+/* Is this a CREATE TABLE that takes columns from another table? */
+static bool
+has_like_clause(const Node *stmt)
+{
+	foreach_ptr(Node, element, IsA(stmt, CreateStmt) ? ((const CreateStmt *) stmt)->tableElts : NIL)
+	{
+		if (IsA(element, TableLikeClause))
+			return true;
+	}
+	return false;
+}
+
 /*
  * Send the command, keep it local or refuse it, now that its effects are known.  If it was sent
  * before it ran, only verify it.  relid is the table that it has created, or InvalidOid.
@@ -520,6 +532,8 @@ make_decision(CvgOutgoing *c, Oid relid, CvgNewTable new_table)
 	if (c->id != NULL && cvg_copies_rows(c->stmt) &&
 		!((CreateTableAsStmt *) c->stmt)->into->skipData)
 		cvg_step_has_copied(c->id, relid);
+	if (c->id != NULL && has_like_clause(c->stmt))
+		cvg_step_has_created_like(c->id, relid);
 }
 
 /*

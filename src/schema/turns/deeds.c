@@ -183,7 +183,8 @@ reshapes(const CvgTouch *touch)
 		return false;
 	return !OidIsValid(table) ||
 		!(get_rel_relispartition(table) || cvg_is_migration_table(table) ||
-		  cvg_steps_copy_into(table));
+		  cvg_steps_copy_into(table) || cvg_steps_create_like(table) ||
+		  get_rel_persistence(table) == RELPERSISTENCE_UNLOGGED);
 }
 
 /* Return the OIDs of the schemas whose tables or indexes this transaction reshapes. */

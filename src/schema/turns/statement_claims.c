@@ -345,7 +345,7 @@ cvg_migration_prepare(Node *stmt, const char *text, bool nested)
 		cvg_background_await(stmt, text, !nested);
 	if (cvg_command_is_private(stmt))
 		return;
-	cvg_tool_lock_claim();
+	cvg_tool_lock_claim(CVG_TOOL_RUNS_COMMAND);
 	is_own_transaction = !nested && !IsTransactionBlock();
 	digest = cvg_command_digest(text);
 
@@ -426,7 +426,7 @@ cvg_statement_claims_utility(CvgUtility *u)
 		is_second_try(cvg_db(), locks) && begin_migration();
 
 	if (IsA(stmt, TruncateStmt) || (IsA(stmt, CopyStmt) && ((CopyStmt *) stmt)->is_from))
-		cvg_tool_lock_claim();
+		cvg_tool_lock_claim(OidIsValid(tools) ? CVG_TOOL_RECORDS : CVG_TOOL_WRITES_ROWS);
 	if (OidIsValid(tools))
 		(void) begin_migration();
 	if (cvg_has_turn() && claim_locks(locks, false))
@@ -548,7 +548,8 @@ cvg_statement_claims_executor_start(CvgExecution *e)
 		if (unlikely(cvg_stale_note_statement(stmt)))
 			cvg_tool_lock_find();
 		if (unlikely(cvg_tool_lock_is_due) && writes_step_or_record(stmt))
-			cvg_tool_lock_claim();
+			cvg_tool_lock_claim(cvg_is_version_table(written_table(stmt)) ? CVG_TOOL_RECORDS :
+								CVG_TOOL_WRITES_ROWS);
 		if (unlikely(writes_table_of_tool(stmt)))
 		{
 			Oid			relid = written_table(stmt);

@@ -9,12 +9,17 @@
  *
  * We take an exclusive advisory lock for a tool's if it is held while a session reads versions, and
  * that session has not used the application's tables yet.  At the session's first write it gets a
- * migrator of its own (core/schema/turns.h), with a claim which lasts until the
- * lock is released.  A tool that finds nothing to do thus asks no other node.
+ * migrator of its own (core/schema/turns.h), with a claim.  A tool that finds nothing to do thus
+ * asks no other node.
+ *
+ * A daemon that holds a lock and checks the version looks the same.  So the claim *lapses* a few
+ * seconds after that write, or after a later command.  Only once the session has recorded a
+ * version does it last until the lock is released.
  *
  * The second tool waits only briefly, and then fails.  It has locked tables by then that the first
- * may need, and what it has read is about to be outdated anyway.  As in stale_reads.c, a session
- * fails once for each read, so an application that merely looks like a tool can go on.
+ * may need, and what it has read is about to be outdated anyway.  But a lock on another connection
+ * may be none of ours.  A session with such a lock that only writes rows waits for the lapse, and
+ * fails only if the versions have changed, or the claim goes on.
  *
  *-------------------------------------------------------------------------
  */
@@ -40,6 +45,11 @@
 #include "storage/table/user_tables.h"
 #include "utils/lsyscache.h"
 
+#define LAPSE_US	(5 * USECS_PER_SEC)
+
+/* How long a session waits for another node's claim to lapse. */
+#define OUTLAST_US	(LAPSE_US + 2 * USECS_PER_SEC)
+
 bool		cvg_tool_lock_is_due = false;
 
 /* The lock, from when it is found until it is released. */
@@ -49,16 +59,72 @@ static struct
 	LOCKTAG		tag;
 	bool		is_own;			/* false if the tool has a second connection for it */
 	int64		migrator;		/* the id of the one that claims it, or 0 */
+	bool		has_recorded;	/* the session has written a version under it */
+	bool		is_renewed;		/* this transaction keeps the claim from lapsing */
 }			lock;
 
 /* Return the migrator with the lock's claim, or NULL.  The caller holds CvgDb.lock. */
 static CvgMigrator *
 find_migrator(CvgDb *db)
 {
-	return unconstify(CvgMigrator *, cvg_turn_find(&cvg_db_turn(db)->own, lock.migrator));
+	const CvgMigrator *migrator = cvg_turn_find(&cvg_db_turn(db)->own, lock.migrator);
+
+	/* one that has lapsed stays listed for a while */
+	return migrator != NULL && migrator->pid == MyProcPid ? unconstify(CvgMigrator *, migrator) :
+		NULL;
 }
 
-/* End the claim, if there is one.  Whoever gets it next first applies what we have committed. */
+/*
+ * End a migrator's claim.  Whoever gets it next first applies what we have committed.  The caller
+ * holds CvgDb.lock exclusively.
+ */
+static void
+leave(CvgDb *db, CvgMigrator *migrator)
+{
+	CvgTurnState *state = cvg_db_turn(db);
+
+	state->lapses_at[migrator - state->own.migrators] = 0;
+	cvg_turn_leave(&state->own, migrator, migrator->granted != 0 ? cvg_committed_seq(db) : 0);
+	cvg_turn_note_migrator(db);
+}
+
+/* Set when our claim lapses; 0 means never.  Returns false if it has lapsed already. */
+static bool
+set_lapse(int64 at)
+{
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+	CvgMigrator *migrator = NULL;
+
+	if (db == NULL)
+		return false;
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	if ((migrator = find_migrator(db)) != NULL)
+		cvg_db_turn(db)->lapses_at[migrator - cvg_db_turn(db)->own.migrators] = at;
+	LWLockRelease(&db->lock);
+	return migrator != NULL;
+}
+
+void
+cvg_tool_locks_tend(CvgDb *db)
+{
+	int64		now = cvg_boot_clock();
+	bool		any = false;
+
+	LWLockAcquire(&db->lock, LW_EXCLUSIVE);
+	for (int i = 0; i < CVG_MAX_MIGRATORS; i++)
+	{
+		if (cvg_db_turn(db)->lapses_at[i] == 0 || cvg_db_turn(db)->lapses_at[i] > now)
+			continue;
+		cvg_db_turn(db)->own.migrators[i].pid = 0;
+		leave(db, &cvg_db_turn(db)->own.migrators[i]);
+		any = true;
+	}
+	LWLockRelease(&db->lock);
+	if (any)
+		cvg_turn_announce(db);
+}
+
+/* End the claim, if there is one. */
 static void
 end_claim(void)
 {
@@ -69,9 +135,7 @@ end_claim(void)
 	{
 		LWLockAcquire(&db->lock, LW_EXCLUSIVE);
 		if ((migrator = find_migrator(db)) != NULL)
-			cvg_turn_leave(&cvg_db_turn(db)->own, migrator,
-						   migrator->granted != 0 ? cvg_committed_seq(db) : 0);
-		cvg_turn_note_migrator(db);
+			leave(db, migrator);
 		LWLockRelease(&db->lock);
 		cvg_turn_announce(db);
 	}
@@ -94,16 +158,24 @@ is_held(void)
 		LockWaiterCount(&lock.tag) > 0;		/* it counts the holders too */
 }
 
-/* After each transaction of a session with such a lock, forget the lock if it is released. */
+/* After each transaction of a session with such a lock, forget the lock, or set the lapse. */
 void
 cvg_tool_lock_after_locks(bool committed)
 {
 	CVG_ASSERT_ARMED(lock.is_found);
-	if (!lock.is_found || is_held())
+	if (!lock.is_found)
 		return;
-	end_claim();
-	lock.is_found = cvg_tool_lock_is_due = false;
-	cvg_disarm(CVG_ON_TOOL_LOCK);
+	if (!is_held())
+	{
+		end_claim();
+		lock.is_found = lock.has_recorded = cvg_tool_lock_is_due = false;
+		cvg_disarm(CVG_ON_TOOL_LOCK);
+	}
+
+	/* nothing tells an idle session that another connection has released the lock */
+	else if (lock.is_renewed && !(lock.has_recorded && lock.is_own))
+		(void) set_lapse(cvg_boot_clock() + LAPSE_US);
+	lock.is_renewed = false;
 }
 
 /*
@@ -192,9 +264,9 @@ keep_ticket(void)
 {
 }
 
-/* Wait until the claim is granted, and return true; or return false if another tool has it. */
+/* Wait until the claim is granted; or return false if another tool still has it after "until". */
 static bool
-await_claim(CvgDb *db, CvgMigrator *migrator)
+await_claim(CvgDb *db, CvgMigrator *migrator, int64 until)
 {
 	CvgAwait	await = {db, migrator, &(CvgPace) {0}, keep_ticket,
 						 CVG_AWAIT_QUIETLY | CVG_AWAIT_BRIEFLY};
@@ -202,7 +274,9 @@ await_claim(CvgDb *db, CvgMigrator *migrator)
 
 	PG_TRY();
 	{
-		is_clear = cvg_await_nodes(&await);
+		do
+			is_clear = cvg_await_nodes(&await);
+		while (!is_clear && cvg_boot_clock() < until);
 	}
 	PG_CATCH();
 	{
@@ -221,18 +295,27 @@ await_claim(CvgDb *db, CvgMigrator *migrator)
 }
 
 void
-cvg_tool_lock_claim(void)
+cvg_tool_lock_claim(CvgToolWrite write)
 {
 	CvgMigrator *migrator;
 	CvgDb	   *db;
+	bool		may_be_none = write == CVG_TOOL_WRITES_ROWS && !lock.is_own;
 
+	if (cvg_tool_lock_is_due && lock.migrator != 0)
+	{
+		lock.has_recorded |= write == CVG_TOOL_RECORDS;
+		if (!lock.is_renewed && (lock.has_recorded || write != CVG_TOOL_WRITES_ROWS))
+			cvg_tool_lock_is_due = lock.is_renewed = set_lapse(0);
+		return;
+	}
 	if (!cvg_tool_lock_is_due || !cvg_sends_commands() || cvg_own_branch() != NULL || !is_held() ||
 		get_rel_name(cvg_tool_session().versions) == NULL)
 		return;
 	db = cvg_db();
 	(void) cvg_members_known_soon(db);
 	migrator = begin_claim(db);
-	if (migrator != NULL && !await_claim(db, migrator))
+	if (migrator != NULL &&
+		!await_claim(db, migrator, may_be_none ? cvg_boot_clock() + OUTLAST_US : 0))
 	{
 		end_claim();
 		cvg_tool_lock_is_due = false;
@@ -242,6 +325,7 @@ cvg_tool_lock_claim(void)
 				 errdetail("A migration tool is running there, under an advisory lock."),
 				 errhint("Start the migration again when that one has ended.")));
 	}
-	cvg_tool_lock_is_due = false;
+	cvg_tool_lock_is_due = lock.is_renewed = migrator != NULL;
+	lock.has_recorded = write == CVG_TOOL_RECORDS;
 	cvg_stale_check_table(cvg_tool_session().versions);
 }

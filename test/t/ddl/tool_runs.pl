@@ -13,6 +13,7 @@ $london->sql(
 	q{SET ROLE shop; CREATE TABLE schema_migrations (version int PRIMARY KEY);
 	CREATE TYPE mood AS ENUM ('calm'); CREATE TABLE item (id serial PRIMARY KEY, n int);
 	CREATE INDEX item_old ON item (n); CREATE TABLE voucher (id serial PRIMARY KEY);
+	CREATE TABLE migrations (vm int PRIMARY KEY, timestamp timestamptz);
 	CREATE TABLE sale (id int PRIMARY KEY) PARTITION BY RANGE (id)});
 $g->create('london');
 $g->join('paris', 'london');
@@ -95,6 +96,9 @@ is( run($paris,
 for my $work (
 	'CREATE TABLE sale1 PARTITION OF sale FOR VALUES FROM (0) TO (9)',
 	'CREATE TABLE export AS TABLE item',
+	'CREATE TABLE sale2 (LIKE sale INCLUDING ALL)',
+	'CREATE UNLOGGED TABLE scratch (n int)',
+	'INSERT INTO migrations VALUES (1, now())',
 	'BEGIN; CREATE SCHEMA acme; CREATE TABLE acme.t (id int); INSERT INTO acme.t VALUES (1); COMMIT'
   )
 {
@@ -135,9 +139,10 @@ sub vouchers { $g->wait_converged; return $london->sql('SELECT count(*) FROM vou
 my $before = vouchers();
 my ($one, $two) = map { session($_) } $london, $paris;
 run_in($_, $lock, $read) for $one, $two;
-is(run_in($one, 'SELECT FROM item', $step), 'ok', 'the first tool commits a step');
+is(run_in($one, 'SELECT FROM item', 'BEGIN', $step), 'ok', 'the first tool runs a step');
 is(run_in($two, $step), '1 40001', 'the second fails before it has committed anything');
 $two->quit;
+run_in($one, version(), 'COMMIT');
 $g->wait_converged;
 is(run($paris, $lock, $read, $_), '3 40001', "so does one that starts between two steps: $_")
   for $step, 'CREATE TABLE later ()', 'TRUNCATE voucher', version();
@@ -161,6 +166,14 @@ is(run_in($two, $read, $step), 'ok', 'a released lock is free on the other node'
 $two->quit;
 is(run($london, $lock, $read, $step), 'ok', 'so is the lock of a session that has ended');
 $one->quit;
+
+# --- daemons that hold a lock, check the version, and migrate nothing -----------------------------
+$g->wait_converged;
+my $daemon = session($london);
+run_in($daemon, $lock, $read, $step);
+ok(Converge::wait_until('the claim lapses', sub { run($paris, $lock, $read, $step) eq 'ok' }),
+	'a daemon keeps neither another nor a tool from starting');
+$daemon->quit;
 
 # --- a tool that marks its version with TRUNCATE --------------------------------------------------
 ($one, $two) = map { session($_) } $london, $paris;
