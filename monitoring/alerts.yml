@@ -21,6 +21,23 @@ groups:
           summary: '{{ $labels.member }} is unreachable from all nodes'
           runbook: 'Start {{ $labels.member }} or fix its network; it then catches up automatically. If it is gone for good, call converge.forget_peer() with its name on any other node, so that the group stops keeping changes for it.'
 
+      # The finding says that clients ask for the leader.  Other groups can do without one.
+      - alert: ConvergeNoLeader
+        expr: converge_leader_serves == 0 and on (node) converge_finding_count{code="leader_missing"}
+        for: 1m
+        labels: {severity: page, code: leader_missing}
+        annotations:
+          summary: '{{ $labels.node }} knows of no leader that serves'
+          runbook: 'Clients that ask for the leader find no server, unless they reach one that {{ $labels.node }} is cut off from. Run SELECT converge.check_text() there. If the leader is really down, run the call with force that it prints. See "Lose a site" in docs/start/two_datacenters.md.'
+
+      - alert: ConvergeTwoLeaders
+        expr: sum by (group_id) (converge_leader_here) > 1
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: '{{ $value }} nodes of one group serve as its leader'
+          runbook: 'The lead was taken by force from a node that is only cut off, so jobs can run twice. Restore the line between them, which ends the older lead at once, or stop the server whose converge_leader_term is lower. Afterwards, review the conflicts that converge.check_text() lists.'
+
       - alert: ConvergeLinkDown
         expr: converge_link_up == 0 unless on (node, peer) label_replace(converge_member_away == 1, "peer", "$1", "member", "(.*)")
         for: 5m
@@ -89,7 +106,7 @@ groups:
 
       # All findings that have no alert of their own above.
       - alert: ConvergeCheckFails
-        expr: converge_finding_count{level="fail", code!~"node_unreachable|replication_stalled|link_failed|apply_failed|entry_stuck|resync_failed|rows_differ|clock_skew"} > 0
+        expr: converge_finding_count{level="fail", code!~"node_unreachable|replication_stalled|link_failed|apply_failed|entry_stuck|resync_failed|rows_differ|clock_skew|leader_missing"} > 0
         for: 5m
         labels: {severity: page}
         annotations:

@@ -25,6 +25,18 @@ converge_state:
     - state: {usage: LABEL, description: What converge.node_state() returns}
     - member: {usage: GAUGE, description: 1 if the database is a member with its rows}
 
+converge_leader:
+  query: |
+    SELECT current_setting('converge.node_name') AS node, current_setting('converge.group_id') AS group_id,
+      l.is_leader::int AS here, l.serves::int AS serves, l.term
+    FROM converge.leadership l WHERE l.leader IS NOT NULL
+  metrics:
+    - node: {usage: LABEL, description: Name of the node}
+    - group_id: {usage: LABEL, description: Id of its group}
+    - here: {usage: GAUGE, description: 1 if this node is the leader and serves}
+    - serves: {usage: GAUGE, description: 1 if the leader serves as far as this node knows}
+    - term: {usage: GAUGE, description: Rises when the lead is taken by force or by a failover}
+
 converge_link:
   query: |
     SELECT i.node_name AS node, p.name AS peer, (p.state = 'streaming')::int AS up,

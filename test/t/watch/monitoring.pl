@@ -126,6 +126,31 @@ scrape_until('london is back', $well);
 # after a start its stamps are ahead for some seconds, and with its next write those of paris
 $london->wait_for("SELECT clock < clock_timestamp() + interval '0.5 s' FROM converge.node_info()");
 
+# --- a leader that is missed, and two leaders ---
+$_->sql("ALTER ROLE $Converge::owner SET converge.require_leader = on") for $g->nodes;
+my $leading = scrape_until('paris leads', sub { $_[0]->('converge_leader_here') });
+$london->sql(q{SELECT converge.set_leader('london')});
+$london->server->stop;
+push @history,
+  [
+	scrape_until(
+		'nobody leads',
+		sub {
+			$_[0]->('converge_finding_count{code="leader_missing"')
+			  && $_[0]->('converge_member_available') == 0;
+		}),
+	[qw(ConvergeLinkDown ConvergeNodeSilent ConvergeNoLeader)]
+  ];
+$paris->sql(q{SELECT converge.set_leader('paris', force => true)});
+$london->server->start;
+scrape_until('london is back again', $well);
+$_->wait_for("SELECT clock < clock_timestamp() + interval '0.5 s' FROM converge.node_info()")
+  for $london, $paris;
+
+# there is only one exporter, so a copy stands for that of a second leader
+my ($here) = grep { /^converge_leader_here/ } keys %$leading;
+push @history, [ +{ %$leading, $here =~ s/"paris"/"london"/r => 1 }, ['ConvergeTwoLeaders'] ];
+
 my $session = $paris->server->background_psql('postgres');
 $session->query_safe("BEGIN; UPDATE t SET v = 'is not committed'");
 $london->sql("UPDATE t SET v = 'waits'");
@@ -299,7 +324,7 @@ for my $expr (@shown)
 	push @tests,
 	  {
 		expr => "count($expr) > bool 0",
-		eval_time => '200m',
+		eval_time => '260m',
 		exp_samples => [ { labels => '{}', value => 1 } ]
 	  };
 }
