@@ -56,6 +56,7 @@ CREATE TABLE guest (login text PRIMARY KEY, street text);
 CREATE TABLE patron (mail text PRIMARY KEY, points bigint);
 CREATE TABLE ballast (id int PRIMARY KEY, filler text);
 CREATE TABLE pulse (id uuid PRIMARY KEY, filler text);
+CREATE TABLE receipt (token text PRIMARY KEY, number int);
 CREATE TABLE archive (id int PRIMARY KEY, word text);
 INSERT INTO archive SELECT i, 'intact' FROM generate_series(1, 20) i;
 INSERT INTO month VALUES (0);

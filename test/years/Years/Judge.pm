@@ -9,6 +9,7 @@ use Time::HiRes qw(time);
 use Years::Application;
 use Years::Branch;
 use Years::Errors;
+use Years::Leader;
 
 # The manual leaves these findings to a person.  This is what the shop's operator makes of each: he
 # resumes a link, unites two persons with one address, brings back an item whose id another import
@@ -54,11 +55,11 @@ sub verdict
 	$site->{open} = 0;
 	$site->wait_for(60, sub { $site->is_idle })
 	  or push @wrong, [ 'writes', 'a transaction does not end' ];
-	push @wrong, $self->eventually($_) for qw(check states rows branches erased schemas options);
+	push @wrong, $self->eventually($_) for qw(check states leader rows branches erased schemas options);
 	push @wrong,
 	  map { [ $_, $self->$_ ] }
 	  qw(ledger losses editions repairs tickets ids refusals waits attempts jobs migrations
-	  crashes costs);
+	  crashes costs receipts);
 	push @wrong, $self->eventually('sold_out');
 	return grep { @$_ > 1 } @wrong;
 }
@@ -191,6 +192,8 @@ sub rows
 		});
 }
 
+sub leader { my ($self) = @_; return Years::Leader::disagreement($self->{site}) }
+sub receipts { my ($self) = @_; return Years::Leader::faults($self->{site}) }
 sub branches { my ($self) = @_; return Years::Branch::faults($self->{site}) }
 
 # The statements of pg_dump, without what is each node's own: the roles of its peers, and the labels

@@ -13,6 +13,7 @@ use Time::HiRes qw(time);
 use Years::Age;
 use Years::Application;
 use Years::Branch;
+use Years::Leader;
 use Years::Migrations;
 use Years::Obstacles;
 use Years::Waits;
@@ -294,6 +295,27 @@ sub try
 	$site->wait_for(2 * $self->{patience}, sub { $answer = $session->poll })
 	  or die "no answer to: $sql\n";
 	return $answer->{status} eq 'ok' ? '' : "$answer->{sqlstate} $answer->{message}";
+}
+
+# Moves the lead to a node, by a call there, on another node, or with force.  Unless there is trouble,
+# the client that asks for the leader must then be served there.
+sub do_lead
+{
+	my ($self, $node, $how) = @_;
+	my $site = $self->{site};
+	my ($caller, $force) = ref $how ? ($how, '') : ($node, $how ? ', force => true' : '');
+	return 'not at work' if !can_admit($node) || !can_admit($caller);
+	$site->{uses_leader} = 1;
+	$site->{forced} ||= $force;
+	my $why = $self->try($caller, "SELECT converge.set_leader('$node->{name}'$force)");
+	return $why if $why;
+	my $began = time;
+	my $is_served = sub {
+		any { $_->{node} == $node && $_->{began} > $began && $_->{status} eq 'ok' }
+		  Years::Leader::tasks($site);
+	};
+	return if $site->wait_for($self->seconds, $is_served) || $self->{troubled} || $node->{quiet};
+	die "$node->{name} has got the lead, and does not serve\n";
 }
 
 sub await_call

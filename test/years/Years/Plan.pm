@@ -67,6 +67,8 @@ my @EPISODES = (
 				map { "idle $_[2] $_" } qw(read write report view alter));
 		}
 	],
+	[ 4, sub { pick("lead $_[2]", "lead $_[2] $_[3]") } ],
+	[ 1, sub { "lead $_[2]", pick("down $_[2] immediate", "cut $_[2]"), "lead $_[3] force" } ],
 	[ 5, \&obstructed ],
 	[ 1, sub { "backup $_[2]" } ],
 	[ 2, sub { "restore $_[2]" } ],

@@ -25,6 +25,7 @@ use Years::Application;
 use Years::Branch;
 use Years::Clients;
 use Years::Jobs;
+use Years::Leader;
 use Years::Obstacles;
 use Years::Samples;
 use Years::Steady;
@@ -361,6 +362,7 @@ sub pause
 	$_->work($self, @nodes) for $writes ? @$self{qw(application jobs)} : ();
 	Years::Steady::work($self, @nodes) if $writes || $self->{imports} && $is_due;
 	Years::Branch::work($self) if $writes;
+	Years::Leader::work($self, @nodes) if $writes;
 	$self->pursue($_) for grep { $_->{owes} } $self->present;
 	return $self->SUPER::pause($seconds);
 }

@@ -333,7 +333,7 @@ sub judge
 	for my $task (@tasks)
 	{
 		next if !$task->{awaited} || $task->{awaited} > $self->{at};
-		next if $task->{role} eq 'read' || !$self->{samples}{ $task->{node}{name} };
+		next if $task->{role} =~ /^(read|leader)$/ || !$self->{samples}{ $task->{node}{name} };
 		my $query = "$task->{id} $task->{sent}";
 		$self->{suspects}{$query} = $_ for $self->examine($task, $before->{$query}) // ();
 	}
