@@ -18,6 +18,7 @@
 #include "core/log/horizon.h"
 #include "core/members/gossip.h"
 #include "core/schema/turn_formats.h"
+#include "node/backend/errors.h"
 #include "node/guc.h"
 #include "node/shmem/latency_stats.h"
 #include "node/shmem/lead.h"
