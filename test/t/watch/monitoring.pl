@@ -131,8 +131,7 @@ $_->sql("ALTER ROLE $Converge::owner SET converge.require_leader = on") for $g->
 my $leading = scrape_until('paris leads', sub { $_[0]->('converge_leader_here') });
 $london->sql(q{SELECT converge.set_leader('london')});
 $london->server->stop;
-push @history,
-  [
+push @history, [
 	scrape_until(
 		'nobody leads',
 		sub {
@@ -140,7 +139,7 @@ push @history,
 			  && $_[0]->('converge_member_available') == 0;
 		}),
 	[qw(ConvergeLinkDown ConvergeNodeSilent ConvergeNoLeader)]
-  ];
+];
 $paris->sql(q{SELECT converge.set_leader('paris', force => true)});
 $london->server->start;
 scrape_until('london is back again', $well);

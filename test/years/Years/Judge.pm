@@ -55,7 +55,8 @@ sub verdict
 	$site->{open} = 0;
 	$site->wait_for(60, sub { $site->is_idle })
 	  or push @wrong, [ 'writes', 'a transaction does not end' ];
-	push @wrong, $self->eventually($_) for qw(check states leader rows branches erased schemas options);
+	push @wrong, $self->eventually($_)
+	  for qw(check states leader rows branches erased schemas options);
 	push @wrong,
 	  map { [ $_, $self->$_ ] }
 	  qw(ledger losses editions repairs tickets ids refusals waits attempts jobs migrations
