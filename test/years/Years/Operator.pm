@@ -297,7 +297,7 @@ sub try
 	return $answer->{status} eq 'ok' ? '' : "$answer->{sqlstate} $answer->{message}";
 }
 
-# Moves the lead to a node, by a call there, on another node, or with force.  Unless there is trouble,
+# Moves the lead to a node, by a call there, on another node, or with force.  If all is well,
 # the client that asks for the leader must then be served there.
 sub do_lead
 {
