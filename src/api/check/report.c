@@ -172,20 +172,16 @@ enum
 
 /*
  * Selects the findings of check(), each followed by its *echoes*: findings that have no other cause
- * than that one, and need no repair of their own.  Orphans are an echo if their parent table has
- * quarantined rows, and no choice is offered for missing parents.
+ * than that one, and need no repair of their own.
  */
 static const char findings_query[] =
 	"WITH f AS MATERIALIZED (SELECT *, row_number() OVER () AS place FROM converge.diagnostics)"
 	" SELECT level, subject, finding, concat(NULLIF(subject, 'sync') || ': ', finding), code,"
 	"  what_to_do, command, CASE WHEN cause IS NOT NULL THEN 'echo' END"
 	" FROM f e, LATERAL (SELECT min(c.place) AS cause FROM f c"
-	"  WHERE CASE WHEN (e.code, c.code) = ('rows_orphaned', 'rows_quarantined')"
-	"    THEN right(e.finding, length(c.subject) + 1) = ' ' || c.subject"
-	"     AND strpos(e.what_to_do, 'Choose:') = 0"
-	"   WHEN (e.code, c.code) IN (('link_failed', 'node_unreachable'),"
+	"  WHERE (e.code, c.code) IN (('link_failed', 'node_unreachable'),"
 	"     ('log_expires', 'node_unreachable'), ('apply_failed', 'entry_stuck'))"
-	"    THEN strpos(c.finding, '\"' || split_part(e.subject, ' ', 2) || '\"') > 0 END) c"
+	"    AND strpos(c.finding, '\"' || split_part(e.subject, ' ', 2) || '\"') > 0) c"
 	" ORDER BY min(place) OVER (PARTITION BY COALESCE(cause, place)), cause IS NOT NULL, place";
 
 /* Append a finding, which unfolds to its explanation and its commands. */

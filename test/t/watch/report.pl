@@ -76,7 +76,7 @@ $server->safe_psql('alone', "CREATE EXTENSION pg_converge");
 my ($rc, $out, $err) = $server->psql('alone', 'SELECT converge.report()');
 like($err, qr/converge\.node_name is not set/, 'a database without a node name has no report');
 
-# --- after a network partition, with findings and their echoes ------------------------------------
+# --- after a network partition, with findings -----------------------------------------------------
 $g->all(
 	'CREATE TABLE customer (id serial PRIMARY KEY, email text UNIQUE);
 	CREATE TABLE address (id serial PRIMARY KEY, customer int REFERENCES customer)');
@@ -89,10 +89,8 @@ $_->sql(
 $g->resume;
 $g->wait_converged;
 my $troubled = $paris->sql('SELECT converge.report()');
-like(
-	$troubled,
-	qr{customer</b>: 2 rows are quarantined((?!<details).)*<details class="echo">[^\n]*address}s,
-	'orphans of a quarantined parent are listed under it');
+like($troubled, qr{customer</b>: 2 rows are quarantined}, 'a quarantined parent is listed');
+unlike($troubled, qr{<b>[^<]*address</b>}, 'its orphans are no finding of their own');
 like($troubled, qr{<pre><code>SELECT converge\.unite\([^<]*;</code></pre>}, 'commands are code');
 unlike($troubled, qr/(^|>)-- /m, 'sentences are no SQL comments');
 
