@@ -180,8 +180,7 @@ sub gone
 sub records
 {
 	my ($self) = @_;
-	my $ours =
-	  'pg_table_is_visible("table"::regclass)';
+	my $ours = 'pg_table_is_visible("table"::regclass)';
 	my $query = join ' UNION ALL ', "SELECT 'conflict' FROM converge.conflicts WHERE $ours",
 	  "SELECT lost::text FROM converge.losses WHERE $ours",
 	  "SELECT \"row\"::text FROM converge.quarantined_rows WHERE $ours";

@@ -1,5 +1,5 @@
-# Our calls that commit more than once are interrupted at their waits, while the members write.  Each
-# leaves the group working, and can be repeated.
+# Our calls that commit more than once are interrupted at their waits, while the members write.
+# Each leaves the group working, and can be repeated.
 use strict;
 use warnings;
 use Group;

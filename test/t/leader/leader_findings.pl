@@ -66,10 +66,7 @@ like(
 $paris->as_owner->sql(
 	'UPDATE parted SET done = true WHERE id = (SELECT id FROM parted FOR UPDATE SKIP LOCKED)');
 $london->as_owner->sql('SELECT id FROM part FOR NO KEY UPDATE SKIP LOCKED');
-like(
-	found($paris, $jobs, 'subject'),
-	qr/^table parted$/m,
-	'a partition counts as its table');
+like(found($paris, $jobs, 'subject'), qr/^table parted$/m, 'a partition counts as its table');
 my $command = found($paris, $jobs, 'DISTINCT command');
 is($command, "$for_role = on;", 'the command is the setting for the role of the workers');
 

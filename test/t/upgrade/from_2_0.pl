@@ -419,7 +419,7 @@ $g->converged_ok('the row in the way of a quarantined one goes', 'names');
 ok( $_->wait_for('SELECT id, name FROM names', '2|same'),
 	'the quarantined row is back on ' . $_->name) for $g->nodes;
 
-ok($b->happens('SELECT leader, serves FROM converge.leadership', $by_hand ? '|f' : 'a|t'),
+ok( $b->happens('SELECT leader, serves FROM converge.leadership', $by_hand ? '|f' : 'a|t'),
 	'in an updated group the first name leads, and manually configured nodes have no leader');
 
 done_testing();
