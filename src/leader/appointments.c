@@ -153,6 +153,14 @@ cvg_lead_refresh(CvgDb *db, bool reads, CvgLeadFacts *facts)
 	return cvg_lead_settle(db, facts);
 }
 
+void
+cvg_lead_reread(CvgDb *db, CvgLeadFacts *facts)
+{
+	cvg_sql_step_begin();
+	(void) cvg_lead_refresh(db, true, facts);
+	cvg_sql_step_end();
+}
+
 /* Return the tag of our lock.  Users' advisory locks have 1 or 2 in the last field. */
 static LOCKTAG
 lock_tag(void)

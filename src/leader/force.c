@@ -24,25 +24,13 @@
 /* The length of the lease if this node has not applied the appointment that has it. */
 #define USUAL_LEASE_US	(5 * USECS_PER_SEC)
 
-/* Bring the facts up to date, outside a transaction. */
-static CvgLeadVerdict
-refresh(CvgDb *db, CvgLeadFacts *facts)
-{
-	CvgLeadVerdict verdict;
-
-	cvg_sql_step_begin();
-	verdict = cvg_lead_refresh(db, true, facts);
-	cvg_sql_step_end();
-	return verdict;
-}
-
 /* Wait until this node is a member that is not catching up after a restore, and set *facts. */
 static void
 await_fitness(CvgDb *db, CvgLeadFacts *facts)
 {
 	int64		began = cvg_boot_clock();
 
-	for ((void) refresh(db, facts); !facts->is_fit; (void) refresh(db, facts))
+	for (cvg_lead_reread(db, facts); !facts->is_fit; cvg_lead_reread(db, facts))
 	{
 		if (!cvg_db_lead_unlocked(db)->is_member || cvg_has_passed(began, cvg_boot_clock(), FIT_MS))
 			ereport(ERROR,
@@ -99,7 +87,7 @@ prepare(CvgDb *db, const CvgLeadOrder *order, CvgAppointment *next)
 						   Max(failover, facts.applied.lease) : USUAL_LEASE_US, &question);
 	if (question.result != CVG_ASK_HELD)
 		cvg_fetch_await(db);
-	(void) refresh(db, &facts);
+	cvg_lead_reread(db, &facts);
 	if (strcmp(cvg_lead_latest(&facts)->leader, known.leader) != 0 &&
 		question.result != CVG_ASK_TAKEN)
 		return false;

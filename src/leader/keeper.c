@@ -34,7 +34,6 @@
 
 #define RENEWALS		5		/* in the length of a lease */
 #define PATIENCE_US		(3 * USECS_PER_SEC) /* for the voters' answer */
-#define READY_LAG_US	(10 * USECS_PER_SEC)	/* the default of converge.ready() */
 #define RESTART_MS		2000	/* until a keeper that has not appeared is started again */
 
 /* The time between two turns; it is short for a while after the duty has changed. */
@@ -176,7 +175,8 @@ stands_in(CvgDb *db, const CvgLeadFacts *facts)
 							  GetCurrentTimestamp() - leader.received_at : idle))
 		return false;
 	cvg_sql_step_begin();
-	is_ready = cvg_node_is_ready(db, READY_LAG_US) && cvg_candidate_problem(db, facts->me) == NULL;
+	is_ready = cvg_node_is_ready(db, CVG_READY_LAG_US) &&
+		cvg_candidate_problem(db, facts->me) == NULL;
 	cvg_sql_step_end();
 	return is_ready;
 }
@@ -201,9 +201,7 @@ claim(Keeper *k, int64 number)
 	}
 	if (!cvg_fetch_is_over(k->db, k->fetch))
 		return;
-	cvg_sql_step_begin();
-	(void) cvg_lead_refresh(k->db, true, &facts);
-	cvg_sql_step_end();
+	cvg_lead_reread(k->db, &facts);
 	is_wanted = stands_in(k->db, &facts);
 	if (cvg_lead_lease_duty(&facts, cvg_boot_clock(), is_wanted) != CVG_LEASE_CLAIM)
 		return;

@@ -36,6 +36,9 @@ extern void cvg_appointments_delete(void);
  */
 extern CvgLeadVerdict cvg_lead_refresh(CvgDb *db, bool reads, CvgLeadFacts *facts);
 
+/* Read the appointment anew, in a transaction of its own, and set *facts. */
+extern void cvg_lead_reread(CvgDb *db, CvgLeadFacts *facts);
+
 /*
  * Take the lock under which this node decides on appointments, until cvg_lead_unlock() or the end
  * of the process.  Returns false if it is taken and "waits" is not set.

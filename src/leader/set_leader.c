@@ -125,9 +125,7 @@ await_news(CvgDb *db, const CvgLeadOrder *order)
 		CvgLeadFacts facts;
 		CvgLeadView view;
 
-		cvg_sql_step_begin();
-		(void) cvg_lead_refresh(db, true, &facts);
-		cvg_sql_step_end();
+		cvg_lead_reread(db, &facts);
 		view = cvg_lead_view();
 		if (view.serves && strcmp(NameStr(view.name), order->successor) == 0 &&
 			(order->failover < 0 || order->failover == cvg_failover_of(&facts.applied)))

@@ -11,6 +11,7 @@
 #include "node/compat.h"
 
 #include "core/base/backoff.h"
+#include "group/setup/clients.h"
 #include "group/worker/readiness.h"
 #include "leader/leader.h"
 #include "node/sql/sql.h"
@@ -18,7 +19,6 @@
 #include "utils/builtins.h"
 #include "utils/json.h"
 
-#define READY_LAG_US	(10 * USECS_PER_SEC)	/* the default of converge.ready() */
 #define LOOK_MS			2
 
 /* How long a node may take to begin serving, apart from waiting for a lease to end. */
@@ -59,7 +59,7 @@ role_problem(CvgDb *db, const char *roles)
 		if (row[2][0] != 't')
 			return psprintf("Role \"%s\" has a session at the leader, and cannot log in on node "
 							"\"%s\".", row[0], db->node_name);
-		if (row[1][0] == 't' && !is_on_by_default("converge.require_leader", row[0]))
+		if (row[1][0] == 't' && !is_on_by_default(CVG_REQUIRE_LEADER, row[0]))
 			return psprintf("Role \"%s\" has converge.require_leader on at the leader, but not on "
 							"node \"%s\".", row[0], db->node_name);
 	}
@@ -75,7 +75,7 @@ cvg_successor_problem(CvgDb *db, const char *roles, bool has_failover)
 	if (problem != NULL)
 		return problem;
 	(void) cvg_lead_refresh(db, true, &facts);
-	if (!facts.is_fit || !cvg_node_is_ready(db, READY_LAG_US))
+	if (!facts.is_fit || !cvg_node_is_ready(db, CVG_READY_LAG_US))
 		return psprintf("Node \"%s\" is not ready.", db->node_name);
 	if (is_on_by_default("default_transaction_read_only", NULL))
 		return psprintf("Node \"%s\" has default_transaction_read_only on.", db->node_name);

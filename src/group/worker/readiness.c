@@ -32,9 +32,6 @@
 #include "replication/reports/db_state.h"
 #include "replication/session/read_wait.h"
 
-/* The default of converge.ready(). */
-#define USUAL_LAG_US	(10 * USECS_PER_SEC)
-
 /* Has a member lately said that it is stuck? */
 static bool
 is_stuck(const CvgMemberSlot *m)
@@ -179,5 +176,5 @@ cvg_readiness_tend(CvgDb *db, bool may_be_damaged)
 			cvg_has_damage(InvalidOid, CVG_DAMAGE_UNREADABLE);
 		cvg_sql_end();
 	}
-	cvg_node_set_fit(db, !is_damaged && is_in_service(db, USUAL_LAG_US));
+	cvg_node_set_fit(db, !is_damaged && is_in_service(db, CVG_READY_LAG_US));
 }

@@ -12,6 +12,9 @@
 
 #include "node/shmem.h"
 
+/* The lag that converge.ready() allows by default. */
+#define CVG_READY_LAG_US	(10 * USECS_PER_SEC)
+
 /*
  * Is this node connected to its group, undamaged, and at most max_lag microseconds behind?  A
  * max_lag of -1 allows any lag.  Needs a transaction.

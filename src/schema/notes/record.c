@@ -453,7 +453,7 @@ cvg_made_without(CvgThing thing, const char *node)
 	put_string(&pattern, "object", thing.object);
 	put_string(&pattern, "part", thing.part);
 	appendStringInfoString(&pattern, "}]}]}]");
-	foreach_ptr(CvgNoteRow, row, cvg_note_rows("migration", pattern.data))
+	foreach_ptr(CvgNoteRow, row, cvg_note_rows(CVG_MIGRATION_NOTE, pattern.data))
 		latest = Max(latest, cvg_command_stamp(row->id));
 	return latest;
 }
@@ -468,7 +468,7 @@ cvg_records_inserting(const CvgInsertedRows *rows)
 	put_string(&pattern, "schema", rows->schema);
 	put_string(&pattern, "table", rows->table);
 	appendStringInfoString(&pattern, "}]}]");
-	return cvg_records_of_rows(cvg_note_rows("migration", pattern.data));
+	return cvg_records_of_rows(cvg_note_rows(CVG_MIGRATION_NOTE, pattern.data));
 }
 
 List *
