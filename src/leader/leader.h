@@ -80,9 +80,9 @@ extern void cvg_fetch_await(CvgDb *db);
 extern bool cvg_keeper_wake(CvgDb *db);
 
 /*
- * Ask the voters for the lease, and wait for their answer.  The caller holds cvg_lead_lock(),
- * and is in no transaction.
- * Unless that is CVG_ASK_TAKEN, *question says who holds it, or why there is no majority.
+ * Ask the voters for the lease, and return their answer.  Unless that is CVG_ASK_TAKEN, *question
+ * says who holds the lease, or why there is no majority.  The caller holds cvg_lead_lock(), and is
+ * in no transaction.
  */
 extern int	cvg_lease_obtain(CvgDb *db, int64 length, CvgQuestion *question);
 
@@ -171,7 +171,7 @@ extern void cvg_leader_define(void);
 /* Does this session ask for the leader? */
 extern bool cvg_asks_for_leader(void);
 
-/* See CvgLeadCalls.spare. */
+/* Say whether this session is to survive a move of the lead, because it waits for that call. */
 extern void cvg_lead_spare(bool is_spared);
 
 /* ---- job_takers.c ---- */

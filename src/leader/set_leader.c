@@ -94,8 +94,8 @@ forward(void *arg)
 }
 
 /*
- * Have another node carry out an order, and wait until this one knows.  Returns NULL, or the error
- * if that node does not answer or does not serve.
+ * Have another node carry out an order.  Returns NULL, or the error if that node does not answer or
+ * does not serve.
  */
 static ErrorData *
 ask_leader(CvgDb *db, const char *leader, const CvgLeadOrder *order)

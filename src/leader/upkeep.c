@@ -46,7 +46,10 @@ is_first(CvgDb *db, const CvgLeadFacts *facts)
 	return facts->is_cleared || candidates == NIL;
 }
 
-/* Read the appointment, and write one if that is up to this node.  Returns whether it can lead. */
+/*
+ * Read the appointment, and write one if that is up to this node.  Returns whether the node needs a
+ * keeper: the appointment has a lease, and this node could lead.
+ */
 static bool
 look(CvgDb *db, bool reads)
 {
@@ -110,7 +113,7 @@ tend(CvgDb *db)
 		(void) cvg_keeper_wake(db);
 }
 
-/* See CvgLeadCalls.found.  A copy of another group's node may still have that group's leader. */
+/* Make this node the leader of its new group.  A copy may still have another group's leader. */
 static void
 found_group(CvgDb *db)
 {
@@ -123,7 +126,7 @@ found_group(CvgDb *db)
 	cvg_appointment_write(&first);
 }
 
-/* See CvgLeadCalls.begin. */
+/* Have the founder of a group serve at once, without waiting for the manager's next look. */
 static void
 begin_serving(CvgDb *db)
 {
