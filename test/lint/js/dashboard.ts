@@ -7,7 +7,7 @@ import type * as timeseries from '@grafana/schema/dist/esm/raw/composable/timese
 /** What JSON can say: the names of an enum are strings in it. */
 type Json<T> = T extends string ? `${T}` : T extends number | boolean | null | undefined ? T : { [K in keyof T]: Json<T[K]> };
 
-interface Query { refId: string; expr: string; legendFormat: string; format?: 'time_series' | 'table' | 'heatmap' }
+interface Query { refId: string; expr: string; legendFormat: string; instant?: boolean; format?: 'time_series' | 'table' | 'heatmap' }
 interface Shown<Type extends string, Options, Custom = object> extends Omit<Panel, 'options' | 'targets' | 'fieldConfig' | 'type'> {
 	type: Type;
 	options: Options;
