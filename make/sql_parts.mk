@@ -35,6 +35,7 @@ SQL_PARTS += src/node/catalog/truncations.sql
 SQL_PARTS += src/node/catalog/orphan_searches.sql
 SQL_PARTS += src/node/catalog/behind.sql
 SQL_PARTS += src/node/catalog/own_lead.sql
+SQL_PARTS += src/node/catalog/changed_parents.sql
 SQL_PARTS += src/node/catalog/versions.sql
 SQL_PARTS += src/node/peer/peer.sql
 SQL_PARTS += src/replication/serve/fetch.sql

@@ -20,6 +20,7 @@ typedef struct CvgUnitedPair
 	const CvgRowTexts *kept;
 	const CvgUniqueIndex *index;	/* in which they conflict */
 	const CvgRowTexts *earlier; /* a version of "removed" that was merged before, or NULL */
+	CvgSlice	writer;			/* the replica id that has inserted "removed", or empty */
 	TimestampTz born_at;		/* when "removed" was inserted, or 0 */
 	TimestampTz written_at;		/* likewise, when it was last written */
 	CvgSlice	state;			/* of "removed" if later values win, else empty */

@@ -48,6 +48,7 @@ typedef struct CvgMend
 	List	   *changes;		/* of CvgMendChange, in the order in which they were made */
 	int32		step;			/* the number of the current statement */
 	bool		takes_latest;	/* the call is unite_latest() */
+	CvgSlice	writer;			/* the replica id that wrote the row which is repaired, or empty */
 	TimestampTz born_at;		/* of the quarantined row that is being united, if any ... */
 	TimestampTz written_at;		/* ... and its last write */
 } CvgMend;

@@ -30,11 +30,17 @@
 #include "api/mend/references.h"
 #include "api/mend/row_sql.h"
 #include "api/mend/write_times.h"
+#include "core/log/incarnation.h"
+#include "node/catalog/changed_parents.h"
 #include "node/catalog/terms.h"
+#include "node/shmem/own_commits.h"
 #include "node/sql/own_statements.h"
 #include "node/sql/sql.h"
+#include "storage/log/attach.h"
+#include "storage/log/xactlog.h"
 #include "storage/loss/foreign_keys.h"
 #include "storage/quarantine/branch_repairs.h"
+#include "storage/quarantine/quarantine.h"
 #include "storage/table/user_tables.h"
 #include "storage/tombstone/tombstone.h"
 #include "utils/builtins.h"
@@ -244,6 +250,52 @@ first_move(const CvgForeignKey *key, const CvgRedirect *redirect)
 	return move;
 }
 
+/* Return the JSON of the values with which a child refers to "parent" by a key. */
+static Datum
+reference_json(const CvgForeignKey *key, const CvgRowTexts *parent)
+{
+	const char *members = NULL;
+	bool		isnull;
+
+	foreach_ptr(CvgKeyPair, pair, key->pairs)
+		members = psprintf("%s%s, p.%s", members != NULL ? psprintf("%s, ", members) : "",
+						   quote_literal_cstr(get_attname(key->child, pair->referring, false)),
+						   cvg_column_name(key->parent, pair->referred));
+	(void) cvg_sql(psprintf("SELECT pg_catalog.jsonb_build_object(%s) FROM %s p", members,
+							cvg_row_constant(parent)), "");
+	return SPI_getbinval(SPI_tuptable->vals[0], SPI_tuptable->tupdesc, 1, &isnull);
+}
+
+/*
+ * Have apply record the rows of a first move that are still on their way from the parent's writer
+ * (node/catalog/changed_parents.h).  That is not needed if they will be reported as orphans.
+ */
+static void
+note_for_late_children(const CvgMend *mend, const Move *move, const CvgRedirect *redirect)
+{
+	const CvgForeignKey *key = move->key;
+	CvgRowTexts *former;
+
+	if ((move->means_from == NULL && !list_member_ptr(mend->named_keys, key)) ||
+		mend->writer.len == 0 || !cvg_registration_find(key->child, NULL) ||
+		cvg_slice_eq(mend->writer, cvg_slice_cstring(cvg_db()->replica_id)))
+		return;
+	former = cvg_texts_new(key->child);
+	foreach_ptr(CvgKeyPair, pair, key->pairs)
+	{
+		if (redirect->from->values[pair->referred] == NULL)
+			return;
+		former->known[pair->referring] = true;
+		former->values[pair->referring] = redirect->from->values[pair->referred];
+	}
+	cvg_changed_parent_add(&(CvgChangedParent) {
+		key->child, cvg_xactlog_stamp(cvg_db()), cvg_last_seq(cvg_db()),
+		cvg_slice_string(cvg_incarnation_node(mend->writer)), cvg_texts_to_array(former),
+		reference_json(key, redirect->to)
+	});
+	cvg_quarantine_version_bump(cvg_db());
+}
+
 /* Return the Moves of the rows that refer directly to a redirected row. */
 static List *
 first_moves(const CvgMend *mend, const CvgRedirect *redirect)
@@ -254,7 +306,10 @@ first_moves(const CvgMend *mend, const CvgRedirect *redirect)
 	{
 		Move	   *move = first_move(key, redirect);
 
-		moves = move != NULL ? lappend(moves, move) : moves;
+		if (move == NULL)
+			continue;
+		note_for_late_children(mend, move, redirect);
+		moves = lappend(moves, move);
 	}
 	return moves;
 }

@@ -16,6 +16,7 @@
  * The row that has won the conflict has that old key or value too, so a reference alone does not
  * say which of the two rows it means.  We update the referring rows that the losing node wrote
  * between its write of the row and the conflict.  Between split tables, the split columns decide.
+ * Those that are still on their way become losses when they arrive.
  *
  * A *mend* is one call of this function, with the list of its changes.
  *
@@ -53,7 +54,7 @@
  */
 static const char lost_row_query[] =
 "SELECT id, texts, " WRITTEN_BY("lost_by", "written_at", "at") ","
-"   count(*) OVER () > count(*) OVER (PARTITION BY identity), acknowledged"
+"   count(*) OVER () > count(*) OVER (PARTITION BY identity), acknowledged, lost_by"
 " FROM converge_internal.lost_rows r WHERE relid = $1 AND kind <> 'moved' AND ";
 
 /* The conditions for that: a whole key as it was recorded, which an index finds; and any values. */
@@ -70,6 +71,7 @@ typedef struct AbsentRow
 	int64		loss_id;		/* 0 unless it comes from a loss */
 	bool		is_acknowledged;	/* that loss is no longer reported */
 	bool		is_one_of_several;	/* the key matches other rows as well */
+	CvgSlice	writer;			/* the replica id of the losing write, if it is known */
 	const char *means_row;		/* which referring rows mean it: CvgRedirect.means_from */
 	const char *may_mean_row;	/* CvgRedirect.may_mean_from */
 } AbsentRow;
@@ -104,6 +106,7 @@ find_lost(Oid relid, Jsonb *key)
 		found.means_row = cvg_sql_text(0, 3);
 		found.is_one_of_several = cvg_sql_bool(0, 4);
 		found.is_acknowledged = cvg_sql_bool(0, 5);
+		found.writer = cvg_sql_bytes(0, 6);
 	}
 	cvg_trusted_end(&caller);
 	return found;
@@ -190,6 +193,7 @@ set_meaning(AbsentRow *found, const CvgRowTexts *changed)
 									  "\"row\") = $2::jsonb",
 									  "osst", rel->rootid, cvg_json_text(quarantined->key),
 									  cvg_slice_string(write.replica), (TimestampTz) write.stamp));
+	found->writer = write.replica;
 	found->means_row = texts[0];
 
 	/* the losing node may have heard of the conflict later than we did, or never */
@@ -262,6 +266,7 @@ restore_row(CvgMend *mend, Relation relation, FunctionCallInfo fcinfo)
 	stored = cvg_insert_row(changed);
 	cvg_mend_add_change(mend, (CvgMendChange) {CVG_MEND_INSERT, found.row, stored});
 	mark_restored(&found, stored, key);
+	mend->writer = found.writer;
 	(void) cvg_redirect(mend, &(CvgRedirect) {found.row, stored, found.means_row,
 											 found.may_mean_row});
 	nest = cvg_pin_callers_times(&mend->caller, stored->relid, key);

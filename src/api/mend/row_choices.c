@@ -408,6 +408,39 @@ offer_for_unconverted(CvgOffer *offer, void *arg)
 }
 
 /*
+ * Selects the misdirected rows of table $1: the key, the values that refer to the repaired parent,
+ * those as assignments, and the condition that the row is still as it has arrived.
+ */
+static const char misdirected_query[] =
+"SELECT l.key, l.lost, string_agg(format('%I = %L', v.key, v.value), ', '),"
+"   converge_internal.key_condition(l.key || jsonb_object_agg(v.key, l.kept -> v.key))"
+" FROM converge.losses l, jsonb_each_text(l.lost) v"
+" WHERE l.table = $1 AND l.kind = 'misdirected' AND NOT l.acknowledged AND l.key IS NOT NULL"
+" GROUP BY l.id, l.key, l.lost ORDER BY l.id";
+
+/* Offer to point each row that has missed a repair of its parent to that parent. */
+static void
+offer_for_misdirected(CvgOffer *offer, void *arg)
+{
+	Oid			relid = RelationGetRelid(offer->relation);
+	int			left = offer->is_brief ? CVG_BRIEF_ROWS : MAX_ROWS;
+
+	foreach_ptr(CvgColumnText, row, cvg_catalog_rows(misdirected_query, relid, NULL))
+	{
+		if (cvg_sql(psprintf("SELECT FROM %s WHERE %s", cvg_own_rows(relid), row[3]), "") == 0)
+			continue;
+		cvg_offer(offer, (CvgChoice) {
+			row[0], "follow",
+			psprintf("Row %s arrived after a repair had changed its parent to %s. If it belongs "
+					 "to that parent, make it follow:", row[0], row[1]),
+			psprintf("UPDATE %s SET %s WHERE %s;", cvg_qualified_name(relid), row[2], row[3])
+		});
+		if (--left == 0)
+			return;
+	}
+}
+
+/*
  * Offer the choices for the finding data_lost: restore each lost row, give a column a strategy, or
  * acknowledge the losses.  Acknowledging changes no data, but it ends the other choices for the
  * table's losses.  So it counts as proven only if there is no row to restore and no number to
@@ -437,6 +470,7 @@ cvg_offer_for_losses(CvgOffer *offer, void *arg)
 	offer->row = NULL;
 	cvg_try_offer(offer, cvg_offer_for_office, NULL);
 	cvg_try_offer(offer, cvg_offer_for_moved, NULL);
+	cvg_try_offer(offer, offer_for_misdirected, NULL);
 	cvg_try_offer(offer, cvg_offer_for_revived, NULL);
 	cvg_try_offer(offer, offer_for_unconverted, NULL);
 	cvg_try_offer(offer, cvg_offer_for_other_numbers, NULL);

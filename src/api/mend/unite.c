@@ -66,6 +66,7 @@ discard_duplicate(const CvgMend *mend, const CvgQuarantinedRow *quarantined, Lis
 						 "converge.discard() to remove it.")));
 	duplicate->index = ((CvgBlocker *) linitial(blockers))->index;
 	duplicate->earlier = merged_before(row->relid, quarantined);
+	duplicate->writer = cvg_rowstate_birth(quarantined->shelved.state).replica;
 	duplicate->born_at = cvg_rowstate_born_at(quarantined->shelved.state);
 	duplicate->written_at = cvg_rowstate_last_write(quarantined->shelved.state).stamp;
 	if (mend->takes_latest)
@@ -127,6 +128,7 @@ unite_row(CvgMend *mend, const CvgUnitedPair *duplicate)
 	int64		references;
 	int64		loss_id;
 
+	mend->writer = duplicate->writer;
 	mend->born_at = duplicate->born_at;
 	mend->written_at = duplicate->written_at;
 	references = cvg_redirect(mend, &(CvgRedirect) {duplicate->removed, duplicate->kept});

@@ -46,6 +46,7 @@
 #include "node/backend/relcache_watch.h"
 #include "node/backend/worker_xact.h"
 #include "node/catalog/change_quarantine.h"
+#include "node/catalog/changed_parents.h"
 #include "node/catalog/conflictlog.h"
 #include "node/catalog/folded_keys.h"
 #include "node/catalog/history.h"
@@ -533,6 +534,7 @@ trim_conflicts(CvgDb *db)
 	bool		is_time = cvg_has_passed(scanned_at, now, interval_s * 1000);
 	bool		scan = is_time || version != scanned_version;
 	bool		more;
+	CvgStamp	stable;
 
 	do
 	{
@@ -551,7 +553,9 @@ trim_conflicts(CvgDb *db)
 		cvg_united_times_trim(oldest);
 	}
 	cvg_losses_trim(cvg_conflict_limit, is_time);
-	cvg_folded_keys_trim(cvg_vclock_get(cvg_stable_clock(db), cvg_slice_cstring(db->replica_id)));
+	stable = cvg_vclock_get(cvg_stable_clock(db), cvg_slice_cstring(db->replica_id));
+	cvg_folded_keys_trim(stable);
+	cvg_changed_parents_trim(stable);
 	cvg_sql_end();
 	scanned_at = more ? 0 : is_time ? now : scanned_at;
 	scanned_version = version;

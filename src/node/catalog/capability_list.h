@@ -26,3 +26,6 @@ CVG_CAPABILITY(CVG_CAP_LEADER, 2, 1)
 
 /* a node that may be away does not count itself for a side of a split network */
 CVG_CAPABILITY(CVG_CAP_AWAY_RANK, 2, 1)
+
+/* converge.changed_parents */
+CVG_CAPABILITY(CVG_CAP_CHANGED_PARENTS, 2, 1)

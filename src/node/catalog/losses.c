@@ -63,6 +63,7 @@ static const char *const kind_names[] = {
 	[CVG_LOSS_REFUSED] = "refused",
 	[CVG_LOSS_UNRECOVERED] = "unrecovered",
 	[CVG_LOSS_MOVED] = "moved",
+	[CVG_LOSS_MISDIRECTED] = "misdirected",
 	[CVG_LOSS_RETURNED] = "returned"
 };
 

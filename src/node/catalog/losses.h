@@ -54,6 +54,7 @@ typedef enum CvgLossKind
 	CVG_LOSS_REFUSED,			/* a branch's write or repair, to its terms */
 	CVG_LOSS_UNRECOVERED,		/* a write that the office has lost and the branch may not send */
 	CVG_LOSS_MOVED,				/* a write, to a concurrent move of its row; or such a move */
+	CVG_LOSS_MISDIRECTED,		/* perhaps a reference, which a repair of its parent has missed */
 	CVG_LOSS_RETURNED			/* nothing: a quarantined row has returned to its table */
 } CvgLossKind;
 

@@ -179,7 +179,7 @@ COMMENT ON VIEW converge.losses IS
 COMMENT ON COLUMN converge.losses.kind IS
     'overwritten, overlapped, miscounted, number_reused, out_of_range, below_zero, replaced, '
     'deleted, revived, doubled, united, strategy_changed, refused, quarantined, set_aside, '
-    'counted_twice, repaired, unrecovered, moved, column_dropped, or table_dropped';
+    'counted_twice, repaired, unrecovered, moved, misdirected, column_dropped, or table_dropped';
 COMMENT ON COLUMN converge.losses.dropped_table IS
     'name of a table that a migration has dropped; only superusers see its losses';
 COMMENT ON COLUMN converge.losses.column_name IS 'null if the loss concerns the whole row';

@@ -60,6 +60,7 @@ static const char *const table_names[] = {
 	[CVG_T_COPYING] = "copying",
 	[CVG_T_ROSTER] = "roster",
 	[CVG_T_RESENT_TABLES] = "resent_tables",
+	[CVG_T_CHANGED_PARENTS] = "changed_parents",
 	[CVG_T_MEMBERS] = "members",
 	[CVG_T_REFUSALS] = "refusals",
 	[CVG_T_BRANCH_VALUES] = "branch_values",

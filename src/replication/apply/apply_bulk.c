@@ -27,6 +27,7 @@
 #include "core/row/arrival.h"
 #include "node/backend/varlena.h"
 #include "replication/apply/detached_tables.h"
+#include "replication/apply/misdirected_rows.h"
 #include "replication/apply/handed_rows.h"
 #include "replication/apply/lookahead.h"
 #include "replication/apply/prefetch.h"
@@ -122,6 +123,7 @@ is_eligible(CvgApply *ap, CvgMap *map, const CvgChange *change)
 		!cvg_quarantine_any(map->store) &&
 		!cvg_is_resent_to_partitions(ap, map, change) &&
 		!cvg_may_be_taken(ap, map, change) &&
+		!cvg_may_be_misdirected(ap, map->store->relid) &&
 		cvg_rowstate_alive(change->state, map->store->info->desc->on_delete);
 }
 

@@ -34,6 +34,7 @@
 #include "node/catalog/meta.h"
 #include "replication/apply/handed_rows.h"
 #include "replication/apply/merge_losses.h"
+#include "replication/apply/misdirected_rows.h"
 #include "replication/apply/unchecked_rows.h"
 #include "storage/loss/column_roles.h"
 #include "storage/loss/rowjson.h"
@@ -345,6 +346,7 @@ cvg_losses_note_change(RowWork *w, bool refused)
 {
 	CvgTraces  *t = w->as_it_is ? NULL : traces_of(w->ap);
 
+	cvg_record_if_misdirected(w);
 	if (t == NULL)
 		return;
 	if (cvg_is_handed_in(w->ap, w->change))

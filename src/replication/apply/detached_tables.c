@@ -16,6 +16,8 @@
  * have dropped a taker, so a node that may have lacked one logs the row again.
  * test/sim/crossing.c is the model.
  *
+ * In any table, an insert also replaces a quarantined row of its key, which becomes a loss too.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -28,6 +30,7 @@
 #include "core/log/incarnation.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/terms.h"
+#include "node/guc.h"
 #include "replication/apply/detached_tables.h"
 #include "replication/apply/truncated_changes.h"
 #include "storage/history/stored_rows.h"
@@ -36,6 +39,7 @@
 #include "storage/quarantine/takers.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
+#include "utils/datum.h"
 #include "utils/fmgroids.h"
 #include "utils/lsyscache.h"
 
@@ -216,11 +220,11 @@ remove_replaced(RowWork *w, CvgSlice new_image)
 	return true;
 }
 
-bool
-cvg_was_replaced(CvgArrival *a)
+/* Has the row that was found replaced a quarantined one, whose partition a command has removed? */
+static bool
+replaces_removed_row(RowWork *w, const CvgShelved *row)
 {
-	RowWork    *w = (RowWork *) a;
-	const CvgShelved *row = &w->shelved[CVG_ROW_QUARANTINED];
+	CvgArrival *a = &w->at;
 
 	if (w->map->store->plain != NULL)
 		return false;
@@ -243,6 +247,40 @@ cvg_was_replaced(CvgArrival *a)
 		cvg_row_locate(a);
 	}
 	w->is_disputed |= w->map->takers->has_removals && a->location != CVG_ROW_ABSENT;
+	return false;
+}
+
+/*
+ * Record a quarantined row whose key a later insert has taken, since it looked free.  Their merge
+ * keeps nothing of it.  converge.restore() removes the row that it inserts, so that does not count.
+ */
+static void
+record_if_inserted_over(RowWork *w, const CvgShelved *row)
+{
+	CvgSlice	found = w->at.found.state;
+	CvgLoss		loss;
+
+	if (!cvg_log_conflicts || w->ap->sifting || found.len == 0 ||
+		cvg_dots_cmp(cvg_rowstate_birth(found), cvg_rowstate_birth(row->state)) <= 0)
+		return;
+	loss = cvg_lost_row(w->map->store->rel, CVG_LOSS_REPLACED, w->key.bytes, row->state, row->image,
+						found_image(w));
+	loss.lost_write = cvg_rowstate_birth(row->state);
+	loss.remote_state = found;
+	if (loss.lost != (Datum) 0 &&
+		(loss.kept == (Datum) 0 || !datumIsEqual(loss.lost, loss.kept, false, -1)))
+		(void) cvg_loss_record(&loss);
+}
+
+bool
+cvg_was_replaced(CvgArrival *a)
+{
+	RowWork    *w = (RowWork *) a;
+	const CvgShelved *row = &w->shelved[CVG_ROW_QUARANTINED];
+
+	if (replaces_removed_row(w, row))
+		return true;
+	record_if_inserted_over(w, row);
 	return false;
 }
 

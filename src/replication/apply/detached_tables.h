@@ -21,7 +21,10 @@ extern bool cvg_may_be_taken(CvgApply *ap, CvgMap *map, const CvgChange *change)
  */
 extern bool cvg_is_taken(CvgArrival *a);
 
-/* This is CvgArrivalOps.was_replaced.  It also removes a row that the quarantined one replaces. */
+/*
+ * This is CvgArrivalOps.was_replaced.  It also removes a row that the quarantined one replaces, and
+ * records whichever of them is lost.
+ */
 extern bool cvg_was_replaced(CvgArrival *a);
 
 /* Has the peer, which has sent this state, given the key of a removed row to another? */

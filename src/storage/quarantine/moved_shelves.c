@@ -349,10 +349,17 @@ cvg_move_quarantined(CvgRel *root, const CvgShelved *row, Oid detached, bool log
 }
 
 void
+cvg_record_quarantined(Oid relid)
+{
+	if (cvg_shelf_has(CVG_QUARANTINE, relid, PG_INT64_MIN, PG_INT64_MAX, NULL))
+		cvg_each_shelved_within(CVG_QUARANTINE, relid, &(CvgPartitionBounds) {}, record_row, NULL);
+}
+
+void
 cvg_record_moved_rows(Oid relid)
 {
 	if (!cvg_quarantine_has_detail(relid, DETAIL_DETACHED))
 		return;
 	(void) cvg_lock_table_tree(relid, AccessExclusiveLock);
-	cvg_each_shelved_within(CVG_QUARANTINE, relid, &(CvgPartitionBounds) {}, record_row, NULL);
+	cvg_record_quarantined(relid);
 }

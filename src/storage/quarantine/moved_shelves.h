@@ -51,6 +51,9 @@ extern void cvg_copy_quarantined(Oid from, Oid to, bool has_same_key);
  */
 extern void cvg_move_quarantined(CvgRel *root, const CvgShelved *row, Oid detached, bool logs);
 
+/* Record the quarantined rows of a locked table as losses, before its replication ends. */
+extern void cvg_record_quarantined(Oid relid);
+
 /*
  * Before a table is dropped or becomes local: if such a row has not returned to it, record its
  * quarantined rows as losses.  Whoever has looked at the partition has not seen them.

@@ -88,6 +88,9 @@ FROM (SELECT relid, kind, max(id) AS last, count(DISTINCT COALESCE(key, kept, lo
             'Such a row must not be restored, since it would exist twice. converge.choices() at an '
                 || 'office finds it, and prints the statements that repeat a lost write, or move '
                 || 'a row after its parent.'),
+        ('misdirected', 'that arrived after a repair, and may refer to the wrong parent',
+            'In such a loss, "kept" is the row, and "lost" has the values that refer to the '
+                || 'repaired parent.'),
         ('revived', 'brought back after a delete',
             'If a row should have stayed deleted, delete it again.'),
         ('doubled', 'deleted on two nodes and inserted again, perhaps twice',
