@@ -83,6 +83,17 @@ CREATE FUNCTION converge_internal.unexamined_keys(OUT "table" regclass, OUT fore
 COMMENT ON FUNCTION converge_internal.unexamined_keys() IS
     'internal: foreign keys of replicated tables that may have orphans which are not reported';
 
+CREATE FUNCTION converge_internal.large_object_columns(OUT "table" regclass, OUT column_name text)
+    RETURNS SETOF record
+    LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 1 AS 'MODULE_PATHNAME', 'large_object_columns';
+COMMENT ON FUNCTION converge_internal.large_object_columns() IS
+    'internal: columns of replicated tables that refer to large objects of this node';
+
+CREATE FUNCTION converge_internal.strategy_of_type(type oid) RETURNS text
+    LANGUAGE C STABLE STRICT PARALLEL SAFE AS 'MODULE_PATHNAME', 'strategy_of_merging_type';
+COMMENT ON FUNCTION converge_internal.strategy_of_type(oid) IS
+    'internal: the strategy that a merging type brings; null for any other type';
+
 CREATE FUNCTION converge_internal.is_application_table("table" regclass) RETURNS boolean
     LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'is_application_table';
 COMMENT ON FUNCTION converge_internal.is_application_table(regclass) IS

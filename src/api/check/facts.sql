@@ -39,7 +39,7 @@ COMMENT ON VIEW converge_internal.rising_numbers IS
 CREATE VIEW converge_internal.filled_tables AS
     SELECT DISTINCT format('%s.%I', t.relnamespace::regnamespace, t.relname) AS name
     FROM pg_class c JOIN pg_class t ON t.oid = COALESCE(pg_partition_root(c.oid), c.oid)
-    WHERE CASE WHEN c.relkind = 'r' AND c.relpersistence = 'p'
+    WHERE CASE WHEN c.relkind = 'r' AND c.relpersistence <> 't'
             AND t.relnamespace::regnamespace::text
                 !~ '^(pg_catalog|information_schema|converge(_internal)?)$'
             AND t.oid NOT IN (SELECT r.relid FROM converge.replicated r)

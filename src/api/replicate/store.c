@@ -6,7 +6,8 @@
  * A store is a replicated table (key text PRIMARY KEY, value converge.mvreg), accessed by plain
  * statements with the caller's privileges.  The type mvreg, a multi-value *register*, merges a
  * value that is written back, so concurrent values that the writer has not seen are kept.  The
- * *context* of a put is the register as the writer has read it.
+ * *context* of a put is the register as the writer has read it.  That is null for a key that it has
+ * not found.  A put that is given no context replaces all that this node has.
  *
  * All nodes keep all rows.  A key's *owners* (storage/log/commit_wait.h) are the nodes that count
  * toward the consistency *level* of a put or a get, such as "quorum".  A level says how many of
@@ -31,6 +32,7 @@
 #include "node/backend/scope.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/history.h"
+#include "node/catalog/versions.h"
 #include "node/catalog/votes.h"
 #include "node/guc.h"
 #include "node/shmem/member_slots.h"
@@ -44,11 +46,16 @@
 #include "storage/value/typeform.h"
 #include "types/types.h"
 #include "utils/builtins.h"
+#include "utils/datum.h"
 #include "utils/hsearch.h"
 #include "utils/inval.h"
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
 #include "utils/syscache.h"
+
+/* The default of the argument "context" in store.sql, and the context that has seen nothing. */
+#define CONTEXT_OMITTED	"[] seen {~stored 1}"
+#define CONTEXT_EMPTY	"[] seen {}"
 
 /*
  * The session's cache entry for a store, with its prepared statements.  After a rename we prepare
@@ -231,6 +238,41 @@ execute(SPIPlanPtr plan, Datum *args, const char *nulls)
 					SPI_datumTransfer(PointerGetDatum(PG_DETOAST_DATUM(value)), false, -1);
 }
 
+/* Return the register with this text, which *cached keeps for the rest of the session. */
+static Datum
+constant_register(const Store *store, const char *text, Datum *cached)
+{
+	if (*cached == (Datum) 0)
+	{
+		Oid			input;
+		Oid			param;
+		Datum		value;
+		MemoryContext caller;
+
+		getTypeInputInfo(store->type, &input, &param);
+		value = OidInputFunctionCall(input, pstrdup(text), param, -1);
+		caller = MemoryContextSwitchTo(TopMemoryContext);
+		*cached = datumCopy(value, false, -1);
+		MemoryContextSwitchTo(caller);
+	}
+	return *cached;
+}
+
+/* Return the context of a put as its statement takes it, which is null for the stored register. */
+static NullableDatum
+context_of_put(const Store *store, NullableDatum given)
+{
+	static Datum omitted;
+	static Datum empty;
+
+	/* the floor's function has null as its default */
+	if (given.isnull && cvg_installed(CVG_CAP_NULL_CONTEXT))
+		return (NullableDatum) {constant_register(store, CONTEXT_EMPTY, &empty)};
+	given.isnull = given.isnull ||
+		datum_image_eq(given.value, constant_register(store, CONTEXT_OMITTED, &omitted), false, -1);
+	return given;
+}
+
 /*
  * converge.store_put(store, key, value, context, level): write a value, and return the key's new
  * register.  The commit will wait until the level is reached among the key's owners.
@@ -240,22 +282,18 @@ CVG_FUNCTION(store_put)
 	CvgLevel	level = get_level(fcinfo, 4, cvg_write_level);
 	CvgDb	   *db = cvg_db();
 	int64		changes = cvg_xactlog_changes();
-	Datum		args[3];
-	char		nulls[3];
+	NullableDatum context;
 	Store	   *store;
 	Datum		value;
 	CvgOwners	owners = {0};
 
 	cvg_check_argument(fcinfo, 0, "store");
 	cvg_check_argument(fcinfo, 1, "key");
-	for (int i = 0; i < 3; i++)
-	{
-		args[i] = PG_GETARG_DATUM(i + 1);
-		nulls[i] = PG_ARGISNULL(i + 1) ? 'n' : ' ';
-	}
 	SPI_connect();
 	store = get_store(PG_GETARG_OID(0));
-	value = execute(store->put, args, nulls);
+	context = context_of_put(store, fcinfo->args[3]);
+	value = execute(store->put, (Datum[]) {PG_GETARG_DATUM(1), PG_GETARG_DATUM(2), context.value},
+					(char[]) {' ', PG_ARGISNULL(2) ? 'n' : ' ', context.isnull ? 'n' : ' '});
 	SPI_finish();
 
 	/* if all nodes are owners, this one is too */

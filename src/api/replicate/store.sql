@@ -34,8 +34,9 @@ COMMENT ON VIEW converge.ring IS
     'nodes of the hash ring, and the fraction of keys that each owns first';
 GRANT SELECT ON converge.ring TO PUBLIC;
 
+-- No reader gets the default of "context".  It stands for all versions that this node has.
 CREATE FUNCTION converge.store_put(store regclass, key text, value jsonb,
-    context converge.mvreg DEFAULT NULL,
+    context converge.mvreg DEFAULT '[] seen {~stored 1}',
     level text DEFAULT NULL) RETURNS converge.mvreg
     LANGUAGE C VOLATILE PARALLEL UNSAFE AS 'MODULE_PATHNAME', 'store_put';
 COMMENT ON FUNCTION converge.store_put(regclass, text, jsonb, converge.mvreg, text) IS

@@ -117,12 +117,16 @@ typedef enum CvgSuspendable
 	CVG_ORDINARY_ARRIVAL = 1 << 16,
 
 	/* The checks of a label cannot be dropped.  Suspended while its sources are replaced. */
-	CVG_LABEL_GUARDS = 1 << 17
+	CVG_LABEL_GUARDS = 1 << 17,
+
+	/* A column that would mislead its user is refused.  Suspended if the group has it already. */
+	CVG_COLUMN_REFUSALS = 1 << 18
 } CvgSuspendable;
 
 /* What a join suspends while it prepares, migrates or empties tables. */
 #define CVG_JOIN_SETUP \
-	(CVG_WRITE_FENCE | CVG_UNCAPTURED_CHECK | CVG_REPLICATE_FOLLOW_UP | CVG_KEY_AGREEMENT)
+	(CVG_WRITE_FENCE | CVG_UNCAPTURED_CHECK | CVG_REPLICATE_FOLLOW_UP | CVG_KEY_AGREEMENT | \
+	 CVG_COLUMN_REFUSALS)
 
 /* What the open scopes have suspended and resumed, as sets of CvgSuspendable. */
 typedef struct CvgScope

@@ -29,3 +29,9 @@ CVG_CAPABILITY(CVG_CAP_AWAY_RANK, 2, 1)
 
 /* converge.changed_parents */
 CVG_CAPABILITY(CVG_CAP_CHANGED_PARENTS, 2, 1)
+
+/* converge.store_put() can tell a null context from one that is omitted */
+CVG_CAPABILITY(CVG_CAP_NULL_CONTEXT, 2, 1)
+
+/* converge.waiting_children */
+CVG_CAPABILITY(CVG_CAP_WAITING_CHILDREN, 2, 1)

@@ -204,8 +204,8 @@ extern TupleTableSlot *cvg_counts_as_assigned(const CvgWriter *w, TupleTableSlot
 /* Call this when the executor has started a statement that writes. */
 extern void cvg_note_upsert(ModifyTableState *mtstate);
 
-/* Is a statement running that would update a row of this table rather than insert it twice? */
-extern bool cvg_is_upserted(const CvgRel *rel);
+/* Is an inserted count a seed?  Not if its statement would have added to an existing row's. */
+extern bool cvg_inserts_seed(const CvgRel *rel, int column);
 
 /* --- put_back.c --- */
 

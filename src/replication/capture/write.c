@@ -192,7 +192,7 @@ write_state_with_strategies(const CvgWriter *w, CvgLocalWrite *write, CvgSlice o
 	int			nestlevel = cvg_rel_codec_enter(w->rel);
 	int			nreplaced = replaced->n;
 	CvgRecorder by = {cvg_writer_id(w), seen_by_all, shown,
-					  oldslot == NULL && !cvg_is_upserted(w->rel), w->moved};
+					  cvg_inserts_seed, w->moved};
 	CvgRecorded rec;
 	CvgSlice	state;
 

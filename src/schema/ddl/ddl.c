@@ -402,6 +402,21 @@ adds_column(const AlterTableStmt *stmt)
 	return false;
 }
 
+/* Give a column that is new, or has a new type, the strategy of that type; or refuse it. */
+static void
+merge_by_type(const CvgNewColumn *column)
+{
+	CvgRegistration reg;
+	Relation	rel;
+
+	if (!cvg_registration_find(column->relid, &reg))
+		return;
+	rel = table_open(column->relid, NoLock);
+	cvg_check_merging_types(rel, reg.key_index, reg.granularity, column->name);
+	table_close(rel, NoLock);
+	cvg_give_type_strategies(column->relid, column->name);
+}
+
 CVG_FUNCTION(ddl_end)
 {
 	Node	   *stmt = event_command(fcinfo, "ddl_end");
@@ -466,7 +481,7 @@ CVG_FUNCTION(ddl_end)
 	cvg_guards_verify(former_name(stmt));
 	cvg_using_forget();
 	foreach_ptr(CvgNewColumn, column, wanted)
-		cvg_give_type_strategies(column->relid, column->name);
+		merge_by_type(column);
 	cvg_keep_secrets(wanted);
 	cvg_first_values_give(cvg_number_new_keys(wanted));
 	if (altered != NULL && adds_column(altered))

@@ -41,7 +41,10 @@
 #include "parser/scansup.h"
 #include "schema/ddl/ddl.h"
 #include "schema/replicate/dependents.h"
+#include "schema/replicate/large_object_columns.h"
 #include "schema/replicate/replicate.h"
+#include "schema/replicate/table_check.h"
+#include "schema/replicate/type_strategies.h"
 #include "schema/run/run_command.h"
 #include "schema/send/send_call.h"
 #include "schema/send/send_command.h"
@@ -444,6 +447,12 @@ warn_of_schema(Oid relid)
 static void
 replicate_new_table(void *arg)
 {
+	Relation	rel = table_open(*(Oid *) arg, NoLock);
+
+	cvg_check_merging_types(rel, cvg_best_key(rel), CVG_GRANULARITY_COLUMN, NULL);
+	cvg_check_no_large_objects(rel);
+	table_close(rel, NoLock);
+
 	/* tell the other nodes if it replaces a dropped table of the same name */
 	cvg_announce_new_table(*(Oid *) arg);
 	if (cvg_replicate_table(*(Oid *) arg, NULL, cvg_command_is_sent()))

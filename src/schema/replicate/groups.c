@@ -166,15 +166,35 @@ partition_columns(Oid root)
 	return columns;
 }
 
-void
-cvg_groups_update(Relation root, Oid key_index)
+/* Return the groups that follow from a table's definition. */
+static Grouping
+find_groups(Relation root, Oid key_index)
 {
 	Grouping	g = begin_grouping(root, key_index);
-	List	   *members = NIL;
 
 	join_constraints(&g);
 	if (root->rd_rel->relkind == RELKIND_PARTITIONED_TABLE)
 		join_columns(&g, partition_columns(RelationGetRelid(root)));
+	return g;
+}
+
+Bitmapset *
+cvg_grouped_columns(Relation root, Oid key_index, CvgGranularity granularity)
+{
+	Grouping	g = find_groups(root, key_index);
+	Bitmapset  *columns = NULL;
+
+	foreach_ptr(Bitmapset, group, g.groups)
+		columns = bms_add_members(columns, group);
+	return granularity == CVG_GRANULARITY_ROW ? g.movable : columns;
+}
+
+void
+cvg_groups_update(Relation root, Oid key_index)
+{
+	Grouping	g = find_groups(root, key_index);
+	List	   *members = NIL;
+
 	cvg_foreach_column(att, root)
 	{
 		foreach_ptr(Bitmapset, group, g.groups)

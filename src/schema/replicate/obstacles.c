@@ -22,8 +22,10 @@
 #include "node/backend/result_rows.h"
 #include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
+#include "schema/replicate/large_object_columns.h"
 #include "schema/replicate/replicate.h"
 #include "schema/replicate/table_check.h"
+#include "schema/replicate/type_strategies.h"
 #include "utils/array.h"
 #include "utils/builtins.h"
 
@@ -37,14 +39,15 @@ typedef struct TableCheck
 } TableCheck;
 
 /*
- * Raise the error, if any, that replicate() would raise because of a table's definition.  arg is a
- * TableCheck.  A table that is gone or replicated already passes.
+ * Raise the error, if any, that replicate() would raise because of a table's definition or its
+ * large objects.  arg is a TableCheck.  A table that is gone or replicated already passes.
  */
 static void
 check_table(void *arg)
 {
 	TableCheck *check = arg;
 	Relation	rel = try_relation_open(check->relid, AccessShareLock);
+	Oid			key;
 
 	if (rel == NULL || cvg_registration_find(check->relid, NULL))
 	{
@@ -53,13 +56,21 @@ check_table(void *arg)
 		return;
 	}
 	cvg_check_root(rel);
-	check->keyless = !OidIsValid(cvg_choose_key(rel, check->key_name)) &&
-		!OidIsValid(cvg_unique_key(rel, NULL));
+	if (!OidIsValid(key = cvg_choose_key(rel, check->key_name)))
+		key = cvg_unique_key(rel, NULL);
+	check->keyless = !OidIsValid(key);
 	check->has_unstable_key = cvg_has_unstable_key(rel);
 	cvg_foreach_relation(member, cvg_table_tree(check->relid, AccessShareLock), NoLock)
 	{
 		cvg_check_member(member);
 		(void) cvg_check_state_column(member);
+	}
+
+	/* a table with row states comes from a node's dump, or was a partition */
+	if (!cvg_has_states(check->relid))
+	{
+		cvg_check_merging_types(rel, key, CVG_GRANULARITY_COLUMN, NULL);
+		cvg_check_no_large_objects(rel);
 	}
 	relation_close(rel, NoLock);
 }
@@ -217,7 +228,8 @@ cvg_report_obstacles(List *relids, const char *key_name, CvgStateLocation locati
 
 /*
  * converge.obstacles(): return the obstacles to replicating an array of tables.  It needs no
- * privilege, since it shows nothing that the catalogs do not show to everybody.
+ * privilege, since it shows only what the catalogs show to everybody, and which columns refer to
+ * large objects.
  */
 CVG_FUNCTION(obstacles)
 {

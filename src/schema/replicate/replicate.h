@@ -340,6 +340,9 @@ extern void cvg_adopt_rows(List *tree, const char *peer);
 /* Record the column groups that follow from a table's current definition. */
 extern void cvg_groups_update(Relation root, Oid key_index);
 
+/* Return the attribute numbers of the columns that would not win or lose a conflict alone. */
+extern Bitmapset *cvg_grouped_columns(Relation root, Oid key_index, CvgGranularity granularity);
+
 /* ERROR if two columns have the same unit id, the hash by which row states refer to a column. */
 extern void cvg_check_column_ids(Relation root, Oid key_index);
 

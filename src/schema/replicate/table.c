@@ -493,6 +493,8 @@ replicate_table(Oid relid, const char *key, CvgGranularity granularity, CvgOnDel
 	check_members(tree);
 	if (reg.granularity == CVG_GRANULARITY_COLUMN)
 		cvg_check_column_ids(rel, reg.key_index);
+	else if (!cvg_has_states(relid))
+		cvg_check_merging_types(rel, reg.key_index, reg.granularity, NULL);
 	relation_close(rel, NoLock);
 	if (!OidIsValid(reg.key_index))
 	{

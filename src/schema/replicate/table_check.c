@@ -19,7 +19,9 @@
 #include "catalog/pg_trigger.h"
 #include "commands/trigger.h"
 #include "node/backend/errors.h"
+#include "node/backend/scope.h"
 #include "node/catalog/replicated.h"
+#include "node/sql/sql.h"
 #include "replication/capture/capture.h"
 #include "schema/replicate/table_check.h"
 #include "storage/merge/crdt_column.h"
@@ -349,4 +351,10 @@ cvg_present_key(Oid relid)
 
 	cvg_check_registered(relid, &reg);
 	return cvg_is_birth_index(reg.key_index) ? "" : cvg_key_names(reg.key_index);
+}
+
+bool
+cvg_may_refuse_columns(void)
+{
+	return !cvg_is_suspended(CVG_CAPTURE | CVG_COLUMN_REFUSALS) && !cvg_has_dump_settings();
 }

@@ -63,4 +63,10 @@ extern Bitmapset *cvg_index_columns(Oid index);
  */
 extern bool cvg_is_unit_column(Form_pg_attribute att, const Bitmapset *key);
 
+/*
+ * May a column be refused because it would not work as its user expects?  That is so only for a
+ * command that somebody types here: not in a restore, a join, or another node's command.
+ */
+extern bool cvg_may_refuse_columns(void);
+
 #endif							/* CVG_REPLICATE_TABLE_CHECK_H */

@@ -11,6 +11,9 @@
  * takes precedence.  A clock that was replicated before keeps what it has, and converge.advise()
  * names it.
  *
+ * A column that wins or loses together with others cannot have such a strategy.  Whoever types the
+ * command is refused.  A column that comes in another way gets a warning, and check() names it.
+ *
  *-------------------------------------------------------------------------
  */
 #include "node/compat.h"
@@ -22,7 +25,9 @@
 #include "node/backend/scope.h"
 #include "node/catalog/dump.h"
 #include "node/catalog/replicated.h"
+#include "node/sql/sql.h"
 #include "schema/replicate/replicate.h"
+#include "schema/replicate/table_check.h"
 #include "schema/replicate/type_strategies.h"
 #include "storage/merge/bounds.h"
 #include "storage/merge/strategies.h"
@@ -66,6 +71,60 @@ strategy_of_type(Oid type)
 		type = row.typbasetype;
 	}
 	return NULL;
+}
+
+/* converge_internal.strategy_of_type(type): return the strategy of a merging type, or null. */
+CVG_FUNCTION(strategy_of_merging_type)
+{
+	Oid			type = PG_GETARG_OID(0);
+	const TypeStrategy *s = get_typtype(type) == TYPTYPE_DOMAIN ? strategy_of_type(type) : NULL;
+
+	if (s == NULL || s->kind == CVG_STRATEGY_FUNCTION)
+		PG_RETURN_NULL();
+	PG_RETURN_TEXT_P(cstring_to_text(s->strategy));
+}
+
+/* Has somebody given a column a strategy with converge.set_strategy()? */
+static bool
+has_chosen_strategy(Oid relid, const char *column)
+{
+	return cvg_trusted_sql("SELECT FROM converge.strategies WHERE \"table\"::oid = $1"
+						   " AND column_name = $2 AND set_by <> $3",
+						   "oss", relid, column, CVG_SET_BY_TYPE) > 0;
+}
+
+void
+cvg_check_merging_types(Relation root, Oid key_index, CvgGranularity granularity,
+						const char *column)
+{
+	if (!cvg_may_refuse_columns())
+		return;
+	cvg_foreach_column(att, root)
+	{
+		const char *name = NameStr(att->attname);
+		const TypeStrategy *s = column == NULL || strcmp(column, name) == 0 ?
+			strategy_of_type(att->atttypid) : NULL;
+
+		/* a clock is of use without its strategy */
+		if (s == NULL || s->kind == CVG_STRATEGY_FUNCTION ||
+			!bms_is_member(att->attnum, cvg_grouped_columns(root, key_index, granularity)) ||
+			has_chosen_strategy(RelationGetRelid(root), name))
+			continue;
+		ereport(ERROR,
+				(errcode(ERRCODE_FEATURE_NOT_SUPPORTED),
+				 errmsg("column \"%s\" of table \"%s\" cannot have type %s because it is merged "
+						"together with other columns",
+						name, RelationGetRelationName(root), format_type_be(att->atttypid)),
+				 granularity == CVG_GRANULARITY_ROW ?
+				 errdetail("The table is replicated by row, so of two concurrent writes the later "
+						   "one would win.") :
+				 errdetail("The columns share a check constraint, a foreign key, or the partition "
+						   "key, so of two concurrent writes the later one would win."),
+				 errhint("%s, or give the column type %s.",
+						 granularity == CVG_GRANULARITY_ROW ? "Replicate the table by column" :
+						 "Keep the column out of these",
+						 format_type_be(getBaseType(att->atttypid)))));
+	}
 }
 
 /*

@@ -415,6 +415,7 @@ execute_at_its_time(void *arg)
 	const ParsedCommand *parsed = arg;
 	TimestampTz	now =
 		cvg_set_transaction_time(cvg_command_time(parsed->command, parsed->raw->stmt));
+	const CvgScope outer = cvg_scope_begin(CVG_COLUMN_REFUSALS, 0);
 
 	PG_TRY();
 	{
@@ -426,6 +427,7 @@ execute_at_its_time(void *arg)
 	}
 	PG_FINALLY();
 	{
+		cvg_scope_end(outer);
 		(void) cvg_set_transaction_time(now);
 	}
 	PG_END_TRY();

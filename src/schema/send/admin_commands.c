@@ -488,6 +488,19 @@ send_refresh(Node *stmt, const char *text)
 	return why;
 }
 
+void
+cvg_check_local_refresh(Node *stmt)
+{
+	const char *ignored;
+	bool		named;
+
+	foreach_ptr(ObjectAddress, view, shared_objects(cvg_statement_targets(stmt, &named), &ignored))
+	{
+		if (cvg_is_of_application(view))
+			cvg_refuse_local_change(getObjectDescription(view, false));
+	}
+}
+
 const char *
 cvg_changes_application(Node *stmt, List *objects)
 {

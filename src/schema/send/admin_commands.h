@@ -25,6 +25,9 @@ extern bool cvg_is_admin_command(Node *stmt);
  */
 extern const char *cvg_send_admin_command(Node *stmt, const char *text);
 
+/* ERROR if a REFRESH that stays on this node would change a view of the application. */
+extern void cvg_check_local_refresh(Node *stmt);
+
 /*
  * For a superuser's statement that stays on this node, and changes these objects (ObjectAddress *):
  * return the description of one for which it has to be refused.  Returns "" if the commit decides

@@ -29,7 +29,7 @@ typedef struct CvgCounterWrite
 	CvgSlice	self;			/* the writer's replica id */
 	TupleTableSlot *oldslot;	/* NULL for an insert */
 	TupleTableSlot *newslot;
-	bool		may_seed;		/* it is an insert, and no upsert (counter_seeds.h) */
+	bool		may_seed;		/* it is an insert, and no hit (counter_seeds.h) */
 	CvgMovedCount moved;
 } CvgCounterWrite;
 

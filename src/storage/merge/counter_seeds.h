@@ -3,11 +3,11 @@
  * counter_seeds.h
  *	  Noticing that two nodes have each given a new row its initial count.
  *
- * Two inserts of one key add up, because each may be a first hit.  But a hit is normally an upsert.
- * Any other insert of a count but 0 is a *seed*, of which one server would have kept only the
- * first.  The inserter's share (counter_share.h) remembers its latest seed: a number that counts
- * its seeds under this key, and the amount.  A seed *counts* until a reset or a delete takes it
- * back, or an item (united_counts.h) with its id cancels it.
+ * Two inserts of one key add up, because each may be a first hit.  But a hit is normally an upsert
+ * whose SET reads the counter.  Any other insert of a count but 0 is a *seed*, of which one server
+ * would have kept only one.  The inserter's share (counter_share.h) remembers its latest seed: a
+ * number that counts its seeds under this key, and the amount.  A seed *counts* until a reset or a
+ * delete takes it back, or an item (united_counts.h) with its id cancels it.
  *
  * Through up to seven changes of the key, a seed goes along in an item (counter_moves.h).  That
  * also names the former keys, since the seed's loss may be recorded under one of them:

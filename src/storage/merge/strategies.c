@@ -36,6 +36,7 @@
 #include "node/catalog/history.h"
 #include "node/catalog/replicated.h"
 #include "node/shmem/stamps.h"
+#include "node/sql/sql.h"
 #include "node/sql/try_catch.h"
 #include "storage/history/stored_rows.h"
 #include "storage/log/attach.h"
@@ -228,7 +229,8 @@ cvg_strategies_check_units(Relation root)
 		name = get_attname(rel->relid, rel->columns[i].attnum, false);
 
 		/* a clock is of use without its strategy, but the other types are chosen for theirs */
-		if (gives_way(rel, i, name, rel->columns[i].strategy->kind == CVG_STRATEGY_FUNCTION))
+		if (gives_way(rel, i, name, rel->columns[i].strategy->kind == CVG_STRATEGY_FUNCTION ||
+					  cvg_has_dump_settings()))	/* a dump adds foreign keys last */
 			continue;
 		ereport(ERROR,
 				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),

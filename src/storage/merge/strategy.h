@@ -50,7 +50,7 @@ typedef struct CvgRecorder
 	CvgSlice	self;
 	CvgSeenFn	seen;
 	TupleTableSlot *shown;		/* the row's current version, whose values the change will have */
-	bool		may_seed;		/* it is an insert, and no upsert (counter_seeds.h) */
+	bool		(*inserts_seed) (const CvgRel *rel, int column);	/* see counter_seeds.h */
 	CvgSlice	moved;			/* if it inserts a row that had another key (counter_moves.h) */
 } CvgRecorder;
 

@@ -505,9 +505,8 @@ index_of_partition(Relation partition, Oid rootid, Oid index)
 	return OidIsValid(index) ? index_get_partition(partition, index) : InvalidOid;
 }
 
-/* Return the attnums of the columns whose type is oid or an array of it, also through domains. */
-static List *
-find_oid_columns(Relation relation)
+List *
+cvg_oid_columns(Relation relation)
 {
 	List	   *columns = NIL;
 
@@ -558,7 +557,7 @@ build_rel(Relation relation, Oid rootid, const CvgRegistration *reg)
 	desc->hash = cvg_descriptor_hash(rel->desc_bytes);
 	rel->desc = desc;
 	map_columns(rel, relation);
-	rel->oid_columns = find_oid_columns(relation);
+	rel->oid_columns = cvg_oid_columns(relation);
 	set_units(rel);
 	cvg_rel_init_key(rel);
 	rel->moves = cvg_history_moves(rel, past, npast, &rel->nmoves);

@@ -48,6 +48,9 @@ extern Oid	cvg_rel_named(CvgSlice schema, CvgSlice table);
  */
 extern CvgRel *cvg_rel_restored(Relation rel, const Trigger *trigger);
 
+/* Return the attnums of the columns whose type is oid or an array of it, also through domains. */
+extern List *cvg_oid_columns(Relation relation);
+
 /* Does the text name a strategy, for any type? */
 extern bool cvg_strategy_is_name(const char *text);
 

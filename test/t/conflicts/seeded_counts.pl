@@ -114,4 +114,39 @@ is( $nodes[0]
 	  ->sql("SELECT converge.count_once('stock'); SELECT amount FROM stock WHERE name = 'rum'"),
 	"1\n8", 'renamed columns are corrected');
 
+# --- an upsert is a seed of each counter that it would not compute from itself --------------------
+$g->all(<<'SQL');
+CREATE TABLE tally (id int PRIMARY KEY, a converge.counter, b converge.counter)
+  PARTITION BY LIST (id);
+CREATE TABLE tallies (b converge.counter, a converge.counter, id int PRIMARY KEY);
+ALTER TABLE tally ATTACH PARTITION tallies DEFAULT;
+SQL
+$g->replicate('tally') if Converge::by_hand();
+push @tables, 'tally';
+my $upsert = 'INSERT INTO tally AS t VALUES (?, 5, 5) ON CONFLICT (id) DO UPDATE SET';
+my $merge = 'MERGE INTO tally t USING (SELECT ? AS id, 5 AS a, 5 AS b OFFSET 0) s ON t.id = s.id
+	WHEN NOT MATCHED THEN INSERT VALUES (s.id, s.a, s.b) WHEN MATCHED';
+my @upserts = (
+	[ 'a,b' => "$upsert a = excluded.a, b = excluded.b" ],
+	[ 'b' => "$upsert b = excluded.b, a = t.a + excluded.a" ],
+	[ 'a' => "$upsert b = coalesce(t.b, 0) + 5" ],
+	[ 'a,b' => "$upsert a = t.b, b = 5 WHERE t.a <> 5 AND t.b <> 5" ],
+	[ 'b' => "$upsert a = (SELECT t.a + 5)" ],
+	[ '' => "$upsert (a, b) = (SELECT t.a + 5, t.b + 5)" ],
+	[
+		'a' =>
+		  'INSERT INTO tallies AS t VALUES (5, 5, ?) ON CONFLICT (id) DO UPDATE SET b = t.b + 5'
+	],
+	[ 'a,b' => "$merge THEN UPDATE SET a = s.a, b = s.b" ],
+	[ 'b' => "$merge THEN UPDATE SET a = t.a + s.a, b = s.b" ],
+	[ 'a' => "$merge AND t.a < 0 THEN UPDATE SET a = 0 WHEN MATCHED THEN UPDATE SET b = t.b + 5" ]);
+apart((join ';', map { $upserts[$_][1] =~ s/\?/$_/r } 0 .. $#upserts) x 2);
+is( $nodes[2]->sql(
+		qq{SELECT string_agg(column_name, ',' ORDER BY column_name) FROM converge.losses
+		WHERE "table" = 'tally'::regclass AND kind = 'counted_twice' AND key = '{"id": $_}'}),
+	$upserts[$_][0],
+	"seeds of: $upserts[$_][1]" =~ s/\s+/ /gr) for 0 .. $#upserts;
+$nodes[0]->sql("SELECT converge.count_once('tally')");
+all_show('SELECT sum(a), sum(b) FROM tally', '70|70', 'only those are taken back');
+
 done_testing();

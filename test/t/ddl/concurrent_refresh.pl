@@ -157,6 +157,20 @@ like(
 	qr/NOTICE: .*on this node only/,
 	"a superuser's own view is refreshed here");
 
+$_->sql(
+	q{SET converge.replicate_ddl = off;
+	CREATE MATERIALIZED VIEW nightly AS SELECT 1 AS id, count(*) FROM sale;
+	CREATE UNIQUE INDEX ON nightly (id);
+	CREATE MATERIALIZED VIEW sizes AS SELECT 1 AS id, count(*) FROM pg_class;
+	CREATE UNIQUE INDEX ON sizes (id)}) for $g->nodes;
+$g->node('a')->fails_ok(
+	"$_ nightly", '55000',
+	qr/would change materialized view nightly on this node only/,
+	"a superuser's view of replicated rows refuses $_") for $refresh, 'REFRESH MATERIALIZED VIEW';
+$g->node('a')->runs_ok("SET converge.replicate_ddl = off; $refresh nightly", 'the hint helps');
+$g->node('a')->runs_ok("$refresh sizes", 'a view for administration is refreshed on each node');
+$_->sql('SET converge.replicate_ddl = off; DROP MATERIALIZED VIEW nightly') for $g->nodes;
+
 # --- a trigger refreshes after each write, on two nodes at once -----------------------------------
 $g->migrate(<<"SQL");
 CREATE FUNCTION keep_fresh() RETURNS trigger LANGUAGE plpgsql

@@ -54,6 +54,12 @@ $one->fails_ok(
 	qr/large object/,
 	'the next transaction is refused again');
 $g->converged_ok('the rows that were written are on both nodes', qw(letter plain history));
+my $named =
+  q{SELECT string_agg(subject || substring(finding FROM ' ".*"'), ', ' ORDER BY subject, finding)
+	FROM converge.diagnostics WHERE code = 'large_objects_local' AND subject !~ 'history'};
+is( $one->sql($named) =~ s/public\.//gr,
+	'table letter "body", table letter "pages", table letter "scan", table plain "body"',
+	'check() names the columns that refer to one');
 
 SKIP:
 {

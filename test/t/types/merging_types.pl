@@ -177,11 +177,11 @@ like(
 	($one->as_owner->try('ALTER TABLE item ALTER tags TYPE converge.merged_set'))[2],
 	qr/WARNING:  column "tags" .* does not get strategy "set".*keeps strategy "lww"/s,
 	'a chosen strategy stays, with a warning');
-like(
-	(   $one->as_owner->try(
-			'CREATE TABLE tied (id int PRIMARY KEY, n converge.counter, m int, CHECK (n < m));'
-			  . ($g->{by_hand} ? q{SELECT converge.replicate('tied')} : '')))[2],
-	qr/WARNING:  column "n" .* does not get strategy "counter".*merged together/s,
-	'a column that cannot have its strategy gets a warning');
+$one->as_owner->fails_ok(
+	'CREATE TABLE tied (id int PRIMARY KEY, n converge.counter, m int, CHECK (n < m));'
+	  . ($g->{by_hand} ? q{SELECT converge.replicate('tied')} : ''),
+	'0A000',
+	qr/column "n" .* cannot have type converge.counter.*type bigint/s,
+	'a column that cannot have its strategy is refused');
 
 done_testing();

@@ -56,9 +56,17 @@ is( all_values($a, 'ann'),
 put($a, 'ann', '["mine"]');
 is(all_values($a, 'ann'), '["mine"]', 'a put without a context replaces what is here');
 
-my $nothing = "coalesce(NULL::converge.mvreg, converge.mvreg())";
-put($a, 'new', $_, $nothing) for 1, 2;
-is(all_values($a, 'new'), '1 2', 'two clients that create one key replace nothing');
+put($a, 'new', 1, "converge.store_get('cart', 'new')");
+put($a, 'new', 2, 'NULL');
+put($a, 'new', 3, 'converge.mvreg()');
+$a->sql(
+	q{PREPARE put AS SELECT converge.store_put('cart', 'new', '4', $1); EXECUTE put (NULL);
+	DEALLOCATE put});
+is(all_values($a, 'new'), '1 2 3 4', 'clients that have found no key replace nothing');
+put($a, 'new', 5, q{level => 'one'});
+is(all_values($a, 'new'), '5', 'a put that names a level and no context replaces them');
+is($a->sql(q{SELECT converge.store_get('cart', 'new')::text ~ 'stored'}),
+	'f', 'the default of the context is not stored');
 
 # --- who answers ---------------------------------------------------------------------------------
 is( $_->sql(

@@ -119,6 +119,42 @@ WHERE n.oid NOT IN (SELECT s.schema FROM converge.replicated_schemas s)
     AND EXISTS (SELECT FROM converge.nodes o WHERE o.is_local AND o.state = 'active')
 GROUP BY n.oid, n.nspname;
 
+-- code: large_objects_local
+-- needs: pg_catalog.pg_largeobject_metadata
+SELECT 'warn' AS level,
+    format('table %s', c."table") AS subject,
+    format('column "%s" refers to large objects, which are not replicated', c.column_name)
+        AS finding,
+    'Other nodes have these rows without their contents. Add a column of type bytea, fill it with '
+        || 'lo_get() on this node, and drop the old column. Or call converge.make_local() for the '
+        || 'table.' AS hint,
+    NULL AS command
+FROM converge_internal.large_object_columns() c;
+
+-- A column for which somebody has chosen "lww" has a strategy, and is left out.
+-- code: column_not_merged
+WITH types AS MATERIALIZED (
+    SELECT t.oid, converge_internal.strategy_of_type(t.oid) AS strategy
+    FROM pg_type t WHERE t.typtype = 'd')
+SELECT 'warn' AS level,
+    format('table %s', r.relid::regclass) AS subject,
+    format('column "%s" has type %s, but of two concurrent writes the later one wins', a.attname,
+        a.atttypid::regtype) AS finding,
+    format(E'A column does not merge while it shares a check constraint, a foreign key or the '
+        || E'partition key with other columns, or its table is replicated by row. Choose:\n'
+        || E'once nothing ties it to others: SELECT converge.set_strategy(%1$L, %2$L, %3$L);\n'
+        || 'if the later write is meant to win: SELECT converge.set_strategy(%1$L, %2$L, ''lww'');',
+        converge_internal.qualified(r.relid), a.attname, t.strategy) AS hint,
+    NULL AS command
+FROM converge.replicated r
+    JOIN pg_attribute a ON a.attrelid = r.relid AND a.attgenerated = ''
+    JOIN types t ON t.oid = a.atttypid AND t.strategy IS NOT NULL
+WHERE NOT EXISTS (SELECT FROM converge.column_strategies s
+        WHERE s.relid = r.relid AND s.attname = a.attname)
+    AND NOT EXISTS (SELECT FROM pg_index i
+        WHERE i.indexrelid = r.key_index
+            AND a.attnum = ANY ((i.indkey::int2[])[0:i.indnkeyatts - 1]));
+
 -- A migration takes a while to reach all nodes, so the difference must have lasted 60 heartbeats.
 -- code: definition_differs
 SELECT 'warn' AS level,
