@@ -33,6 +33,7 @@ SQL_PARTS += src/node/catalog/unchecked_tables.sql
 SQL_PARTS += src/node/catalog/resent_tables.sql
 SQL_PARTS += src/node/catalog/truncations.sql
 SQL_PARTS += src/node/catalog/orphan_searches.sql
+SQL_PARTS += src/node/catalog/waiting_children.sql
 SQL_PARTS += src/node/catalog/behind.sql
 SQL_PARTS += src/node/catalog/own_lead.sql
 SQL_PARTS += src/node/catalog/changed_parents.sql

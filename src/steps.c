@@ -269,6 +269,7 @@ static const CvgAnalysisStep replace_query[] = {
 	cvg_repack_analyzed,				/* leaves our tables out of pg_repack's list */
 	cvg_held_statements_analyzed,			/* waits for migrations of other nodes */
 	cvg_whole_rows_analyzed,			/* leaves _converge out of comparisons of whole rows */
+	cvg_stars_analyzed,					/* leaves it out of a "*" that feeds an INSERT */
 	cvg_own_statements_analyzed,		/* keeps our SQL out of pg_stat_statements */
 	cvg_group_analyzed,					/* keeps a join's LOCK statements out of it too */
 	NULL

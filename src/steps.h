@@ -202,6 +202,7 @@ extern CVG_HOT void cvg_branch_analyzed(ParseState *pstate, Query *query);
 extern CVG_HOT void cvg_held_statements_analyzed(ParseState *pstate, Query *query);
 extern CVG_HOT void cvg_column_lists_analyzed(ParseState *pstate, Query *query);
 extern CVG_HOT void cvg_whole_rows_analyzed(ParseState *pstate, Query *query);
+extern CVG_HOT void cvg_stars_analyzed(ParseState *pstate, Query *query);
 extern CVG_HOT void cvg_repack_analyzed(ParseState *pstate, Query *query);
 extern CVG_HOT void cvg_restore_analyzed(ParseState *pstate, Query *query);
 extern CVG_HOT void cvg_dump_scope_analyzed(ParseState *pstate, Query *query);

@@ -77,6 +77,19 @@ CREATE CAST (timestamptz AS converge.row_state) WITH INOUT AS ASSIGNMENT;
 CREATE CAST (uuid AS converge.row_state) WITH INOUT AS ASSIGNMENT;
 CREATE CAST (varchar AS converge.row_state) WITH INOUT AS ASSIGNMENT;
 
+-- Likewise, a "*" may put a state into any column.  These let it get as far as the step that leaves
+-- it out (src/schema/ddl/stars.c).  The text of a state is no value of any of these types.
+CREATE CAST (converge.row_state AS bigint) WITH INOUT AS ASSIGNMENT;
+CREATE CAST (converge.row_state AS boolean) WITH INOUT AS ASSIGNMENT;
+CREATE CAST (converge.row_state AS date) WITH INOUT AS ASSIGNMENT;
+CREATE CAST (converge.row_state AS integer) WITH INOUT AS ASSIGNMENT;
+CREATE CAST (converge.row_state AS jsonb) WITH INOUT AS ASSIGNMENT;
+CREATE CAST (converge.row_state AS numeric) WITH INOUT AS ASSIGNMENT;
+CREATE CAST (converge.row_state AS smallint) WITH INOUT AS ASSIGNMENT;
+CREATE CAST (converge.row_state AS timestamp) WITH INOUT AS ASSIGNMENT;
+CREATE CAST (converge.row_state AS timestamptz) WITH INOUT AS ASSIGNMENT;
+CREATE CAST (converge.row_state AS uuid) WITH INOUT AS ASSIGNMENT;
+
 -- Row versions
 
 @type type=row_version storage=main in="IMMUTABLE STRICT PARALLEL SAFE"

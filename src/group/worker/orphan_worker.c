@@ -354,6 +354,7 @@ search(void *arg)
 	if (job->key == NULL)
 	{
 		cvg_search_late_children(job->record->foreign_key);
+		cvg_search_waiting_children(job->record->foreign_key);
 		return;
 	}
 	job->record->can_probe = cvg_can_probe(job->key);

@@ -70,6 +70,7 @@ static const char *const table_names[] = {
 	[CVG_T_SCHEMA_RULES] = "schema_rules",
 	[CVG_T_UNPLACED_TABLES] = "unplaced_tables",
 	[CVG_T_TRUNCATIONS] = "truncations",
+	[CVG_T_WAITING_CHILDREN] = "waiting_children",
 	[CVG_T_STATES] = "states",
 	[CVG_T_STATE_PACKS] = "state_packs",
 	[CVG_T_PEER_FACTS] = "peer_facts",

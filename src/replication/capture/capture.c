@@ -27,6 +27,7 @@
 #include "node/catalog/meta.h"
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
+#include "replication/capture/labels.h"
 #include "replication/capture/truncated_rows.h"
 #include "replication/schema_calls.h"
 #include "storage/log/attach.h"
@@ -247,6 +248,8 @@ cvg_capture(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 	}
 	if (unlikely(w.rel->oid_columns != NIL))
 		cvg_note_large_objects(w.rel, oldslot, newslot);
+	if (unlikely(w.rel->has_children) && newslot != NULL)
+		cvg_relabel_waiting(relation, oldslot, newslot);
 	nestlevel = cvg_rel_codec_enter(w.rel);
 	if (newslot == NULL && unlikely(cvg_is_suspended(CVG_PLAIN_DELETES)))
 		cvg_keep_removed(w.rel, oldslot);

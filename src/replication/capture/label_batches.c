@@ -12,12 +12,15 @@
 
 #include "access/genam.h"
 #include "access/xact.h"
+#include "commands/trigger.h"
 #include "executor/spi.h"
 #include "node/backend/arming.h"
 #include "node/backend/relcache_watch.h"
 #include "node/backend/transaction_list.h"
 #include "node/catalog/replicated.h"
 #include "node/catalog/terms.h"
+#include "node/catalog/waiting_children.h"
+#include "node/sql/sql.h"
 #include "replication/capture/label_batches.h"
 #include "replication/capture/labels.h"
 #include "storage/table/user_tables.h"
@@ -42,6 +45,8 @@ typedef struct Parent
 	uint64		terms_version;	/* for which the next two are right; 0 if for none */
 	AttrNumber	split_column;	/* 0 if the table is not split */
 	bool		is_label;
+	LocalTransactionId looked_in;	/* the transaction for which the next is right */
+	bool		is_awaited;		/* may children be waiting for rows of this table or partition? */
 } Parent;
 
 static HTAB *parents = NULL;
@@ -195,7 +200,7 @@ begin_batch(CvgBatchKind kind, Oid relid, List *columns)
 static bool
 waits_for_commit(CvgBatchKind kind)
 {
-	return kind == CVG_DELETED_PARENTS || kind == CVG_STILL_LATE_ROWS;
+	return kind != CVG_MOVED_PARENTS && kind != CVG_LATE_ROWS;
 }
 
 /*
@@ -318,13 +323,19 @@ split_parent(Relation rel, Oid rootid)
 	return parent;
 }
 
+/* Return a relation and its ancestors: it may have been attached since it got its children. */
+static List *
+parent_tables(const CvgRel *rel)
+{
+	return lcons_oid(rel->relid, rel->relid != rel->rootid ? cvg_ancestors(rel->relid) : NIL);
+}
+
 void
 cvg_relabel_children(Relation rel, TupleTableSlot *before, TupleTableSlot *after)
 {
 	const CvgRel *info = cvg_rel(rel);
 	const Parent *split = info != NULL ? split_parent(rel, info->rootid) : NULL;
 	CvgBatchKind kind = after != NULL ? CVG_MOVED_PARENTS : CVG_DELETED_PARENTS;
-	Oid			relid = RelationGetRelid(rel);
 	Form_pg_attribute att;
 	Datum		value;
 	bool		isnull;
@@ -337,16 +348,72 @@ cvg_relabel_children(Relation rel, TupleTableSlot *before, TupleTableSlot *after
 		(after != NULL && datum_image_eq(value, slot_getattr(after, att->attnum, &isnull),
 										 att->attbyval, att->attlen)))
 		return;
-
-	/* a parent may have been attached to another table since it got its children */
-	foreach_oid(parent, lcons_oid(relid, relid != info->rootid ? cvg_ancestors(relid) :
-								  NIL))
+	foreach_oid(parent, parent_tables(info))
 	{
 		List	   *columns = known_parent(parent)->columns;
 
 		if (columns != NIL)
 			add_to_batch(open_batch(kind, parent, columns), rel, after != NULL ? after : before,
 						 cvg_label_of_value(att->atttypid, split->is_label, value, false));
+	}
+}
+
+/*
+ * May children be waiting for a row that this session writes to a relation?  A load past the
+ * foreign keys does not rely on the record, since its children may have come through another
+ * office.
+ */
+static bool
+is_awaited(const CvgRel *rel)
+{
+	Parent	   *entry = parent_entry(rel->relid);
+
+	if (entry->looked_in != CVG_MY_LXID())
+	{
+		entry->is_awaited = false;
+		foreach_oid(parent, parent_tables(rel))
+		{
+			foreach_oid(child, list_copy(known_parent(parent)->children))
+				entry->is_awaited |= cvg_may_have_waiting_children(cvg_registered_root(child));
+		}
+		entry->looked_in = CVG_MY_LXID();
+	}
+	return entry->is_awaited ||
+		(SessionReplicationRole == SESSION_REPLICATION_ROLE_REPLICA && MyBackendType == B_BACKEND);
+}
+
+/* Does an update change one of these columns of a relation, or of its ancestor "relid"? */
+static bool
+changes_any(Relation rel, Oid relid, List *columns, TupleTableSlot *before, TupleTableSlot *after)
+{
+	foreach_int(column, columns)
+	{
+		Form_pg_attribute att = TupleDescAttr(RelationGetDescr(rel),
+											  column_in(rel, relid, column) - 1);
+		bool		was_null;
+		bool		is_null;
+		Datum		old = slot_getattr(before, att->attnum, &was_null);
+		Datum		new = slot_getattr(after, att->attnum, &is_null);
+
+		if (!is_null && (was_null || !datum_image_eq(old, new, att->attbyval, att->attlen)))
+			return true;
+	}
+	return false;
+}
+
+void
+cvg_relabel_waiting(Relation rel, TupleTableSlot *before, TupleTableSlot *after)
+{
+	/* the children in a dump have their labels, and {} may mean that they were archived */
+	if (cvg_own_branch() != NULL || cvg_has_dump_settings() || !is_awaited(cvg_rel(rel)))
+		return;
+	foreach_oid(parent, parent_tables(cvg_rel(rel)))
+	{
+		List	   *columns = known_parent(parent)->columns;
+
+		if (columns != NIL && (before == NULL || changes_any(rel, parent, columns, before, after)))
+			add_to_batch(open_batch(CVG_NEW_PARENTS, parent, columns), rel, after,
+						 (CvgLabel) {CVG_LABEL_OFFICES});
 	}
 }
 
@@ -358,6 +425,14 @@ cvg_relabel_children(Relation rel, TupleTableSlot *before, TupleTableSlot *after
 CvgLabelBatch *
 cvg_batch_take(bool at_commit)
 {
+	foreach_ptr(CvgLabelBatch, batch, at_commit ? cvg_label_batches : NIL)
+	{
+		if (batch->kind == CVG_NEW_PARENTS)
+		{
+			cvg_label_batches = list_delete_ptr(cvg_label_batches, batch);
+			return batch;
+		}
+	}
 	for (int i = 0; i < list_length(cvg_label_batches); i++)
 	{
 		CvgLabelBatch *batch = list_nth(cvg_label_batches, i);
@@ -367,6 +442,19 @@ cvg_batch_take(bool at_commit)
 			cvg_label_batches = list_delete_nth_cell(cvg_label_batches, i);
 			return batch;
 		}
+	}
+	return NULL;
+}
+
+const CvgLabelBatch *
+cvg_batch_of_deleted(const CvgLabelBatch *batch)
+{
+	Assert(batch->kind == CVG_NEW_PARENTS);
+	foreach_ptr(CvgLabelBatch, other, cvg_label_batches)
+	{
+		if (other->kind == CVG_DELETED_PARENTS && other->relid == batch->relid &&
+			has_columns(other, batch->columns))
+			return other;
 	}
 	return NULL;
 }

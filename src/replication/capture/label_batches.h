@@ -18,7 +18,8 @@ typedef enum CvgBatchKind
 {
 	CVG_MOVED_PARENTS,
 	CVG_LATE_ROWS,
-	CVG_DELETED_PARENTS,		/* this kind and the next wait for the commit */
+	CVG_DELETED_PARENTS,		/* this kind and the next two wait for the commit */
+	CVG_NEW_PARENTS,
 	CVG_STILL_LATE_ROWS
 } CvgBatchKind;
 
@@ -40,14 +41,20 @@ extern List *cvg_label_batches;
 static inline bool
 cvg_batch_has_parents(const CvgLabelBatch *batch)
 {
-	return batch->kind == CVG_MOVED_PARENTS || batch->kind == CVG_DELETED_PARENTS;
+	return batch->kind != CVG_LATE_ROWS && batch->kind != CVG_STILL_LATE_ROWS;
 }
 
 /* Add the key of a late row to a batch of this kind. */
 extern void cvg_batch_add_row(CvgBatchKind kind, Relation rel, TupleTableSlot *row);
 
-/* Take the oldest batch that is due after a statement, or at the commit.  NULL if none is. */
+/*
+ * Take the oldest batch that is due after a statement, or at the commit.  NULL if none is.  New
+ * parents come before deleted ones.
+ */
 extern CvgLabelBatch *cvg_batch_take(bool at_commit);
+
+/* Return the batch with the deleted rows of the table of a batch of new parents, or NULL. */
+extern const CvgLabelBatch *cvg_batch_of_deleted(const CvgLabelBatch *batch);
 
 /* Free a batch that was taken. */
 extern void cvg_batch_free(CvgLabelBatch *batch);

@@ -31,6 +31,12 @@ extern bool cvg_has_late_rows(Relation rel);
 /* Have the children of a row follow it if its owner or reader changes.  "after" may be NULL. */
 extern void cvg_relabel_children(Relation rel, TupleTableSlot *before, TupleTableSlot *after);
 
+/*
+ * Have the children that wait for a row get its label before the commit, if an office has inserted
+ * the row or changed the values that they refer to.  "before" is NULL for an insert.
+ */
+extern void cvg_relabel_waiting(Relation rel, TupleTableSlot *before, TupleTableSlot *after);
+
 /* Do now what these functions have left for the end of the statement. */
 extern void cvg_relabel_pending(void);
 

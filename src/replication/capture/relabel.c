@@ -7,11 +7,15 @@
  * its parent, and for all rows of a table that gets other sources.  On one server none of these
  * rows would be written, so no trigger or rule of the application notices.
  *
+ * A row that is still late when an office commits it has the label {}, and *waits*.  It gets its
+ * label when a session of an office writes the parent.  A parent that arrives from another node
+ * labels no row, or a branch could fetch a waiting row by inserting its parent.
+ *
  * The keys of such parents and rows are collected in *batches*, each of which takes one query for
  * each link, so the work is linear also without an index on the foreign key.  Batches run when
- * their statement ends.  Two kinds wait for the commit, as a deferred foreign key does: rows that
- * are still late, and deleted parents, which may be inserted again with another label.  A batch
- * only says where to look.  So one whose subtransaction has aborted does no harm.
+ * their statement ends.  Three kinds wait for the commit, as a deferred foreign key does: rows that
+ * are still late, new parents, and deleted ones, which may be inserted again with another label.  A
+ * batch only says where to look.  So one whose subtransaction has aborted does no harm.
  *
  *-------------------------------------------------------------------------
  */
@@ -19,6 +23,8 @@
 
 #include "access/tableam.h"
 #include "access/xact.h"
+#include "node/catalog/terms.h"
+#include "node/catalog/waiting_children.h"
 #include "node/sql/own_statements.h"
 #include "node/sql/sql.h"
 #include "replication/capture/capture.h"
@@ -43,6 +49,8 @@ typedef struct Pass
 	int			link;			/* the one to the batch's parents */
 	bool		spares;			/* see cvg_label_fill() for these two */
 	bool		keeps_owners;
+	const CvgLabelBatch *deleted;	/* of new parents: those that had a predecessor, or NULL */
+	bool		leaves_waiting; /* result: is a row late for good? */
 
 	/* the partition that is open, if any */
 	Relation	leaf;
@@ -137,6 +145,20 @@ write_row(Pass *pass, MemoryContext pass_mcxt)
 	cvg_relabel_children(pass->leaf, pass->row, fresh);
 }
 
+/*
+ * Is the locked row of a pass one that may have waited for its parent?  This transaction's own rows
+ * have been labeled as late ones, or were given {} on purpose.
+ */
+static bool
+may_have_waited(Pass *pass)
+{
+	bool		isnull;
+	Datum		xmin = slot_getsysattr(pass->row, MinTransactionIdAttributeNumber, &isnull);
+
+	return cvg_stored_label(pass->labeler, pass->row).kind == CVG_LABEL_OFFICES &&
+		!TransactionIdIsCurrentTransactionId(DatumGetTransactionId(xmin));
+}
+
 /* Return the label that the locked row of a pass is to have.  Its parent had the label "before". */
 static CvgLabel
 next_label(Pass *pass, CvgLabel before)
@@ -162,11 +184,15 @@ next_label(Pass *pass, CvgLabel before)
 	computed = cvg_label_of_row(labeler, pass->row, label, &is_late);
 	if (pass->batch != NULL && pass->batch->kind == CVG_LATE_ROWS && is_late)
 		cvg_batch_add_row(CVG_STILL_LATE_ROWS, pass->leaf, pass->row);
+	if (pass->batch == NULL || pass->batch->kind == CVG_STILL_LATE_ROWS)
+		pass->leaves_waiting |= is_late && computed.kind == CVG_LABEL_OFFICES;
 	if (pass->keeps_owners && sources->links != NIL && label.kind == CVG_LABEL_OWNED &&
 		!cvg_label_owners_equal(label, computed))
 		return label;
 	if (pass->batch == NULL || !cvg_batch_has_parents(pass->batch))
 		return computed;
+	if (pass->batch->kind == CVG_NEW_PARENTS)
+		return may_have_waited(pass) ? computed : label;
 	if (pass->link >= list_length(sources->links) ||
 		!cvg_has_link(list_nth(sources->links, pass->link), pass->row) ||
 		cvg_label_equal(cvg_parent_label(labeler, pass->link, pass->row), before))
@@ -253,6 +279,8 @@ run_pass(Pass *pass, Oid relid, const char *condition)
 									 ALLOCSET_DEFAULT_SIZES);
 	if (pass->batch != NULL)
 		cvg_batch_register(pass->batch, "b");
+	if (pass->deleted != NULL)
+		cvg_batch_register(pass->deleted, "deleted");
 	CommandCounterIncrement();
 	PushActiveSnapshot(GetLatestSnapshot());
 	outer = cvg_as_owner(relid, CVG_SETTINGS_IF_CODE);
@@ -275,6 +303,22 @@ run_pass(Pass *pass, Oid relid, const char *condition)
 	PopActiveSnapshot();
 	SPI_finish();
 	cvg_states_statement_ends(first);
+	if (pass->leaves_waiting && cvg_own_branch() == NULL)
+		cvg_waiting_children_note(cvg_registered_root(relid));
+}
+
+/*
+ * Label the rows of a child that have waited for the new parents of a pass, which "condition"
+ * joins.  A parent that only replaces one that the transaction has deleted is not new.
+ */
+static void
+run_new_parents(Pass *pass, Oid child, const char *condition)
+{
+	pass->deleted = cvg_batch_of_deleted(pass->batch);
+	if (pass->deleted != NULL)
+		condition = psprintf("%s AND NOT EXISTS (SELECT FROM deleted b WHERE %s)", condition,
+							 condition);
+	run_pass(pass, child, psprintf("%s AND " CVG_SQL_IS_AT_OFFICES("t"), condition));
 }
 
 /* Have the children of a batch's parents follow them. */
@@ -291,7 +335,9 @@ run_parents(const CvgLabelBatch *batch)
 		{
 			const char *condition = cvg_batch_join_link(batch, child, list_nth(sources->links, i));
 
-			if (condition != NULL)
+			if (condition != NULL && batch->kind == CVG_NEW_PARENTS)
+				run_new_parents(&(Pass) {batch, i}, child, condition);
+			else if (condition != NULL)
 				run_pass(&(Pass) {batch, i}, child, condition);
 		}
 	}
@@ -327,7 +373,7 @@ run_batches(bool at_commit)
 			if ((condition = cvg_batch_join_key(batch)) != NULL)
 				run_pass(&(Pass) {batch}, batch->relid, condition);
 		}
-		else if (batch->kind == CVG_MOVED_PARENTS || may_have_replaced(batch->relid))
+		else if (batch->kind != CVG_DELETED_PARENTS || may_have_replaced(batch->relid))
 			run_parents(batch);
 		MemoryContextSwitchTo(old);
 		cvg_batch_free(batch);

@@ -34,17 +34,18 @@
 #include "parser/analyze.h"
 #include "parser/parser.h"
 #include "parser/parsetree.h"
+#include "schema/ddl/column_lists.h"
 #include "schema/replicate/table_check.h"
 #include "steps.h"
 #include "storage/table/user_tables.h"
 #include "utils/builtins.h"
 
-/* A search for one DEFAULT keyword in a raw parse tree. */
-typedef struct DefaultSearch
+/* A search for one value in a raw parse tree. */
+typedef struct ValueSearch
 {
 	int			location;		/* its position in the source text */
 	bool		listed;			/* result: does its INSERT have a column list? */
-} DefaultSearch;
+} ValueSearch;
 
 /*
  * Return a raw statement itself, or the statement inside PREPARE or EXPLAIN.  Returns NULL for a
@@ -70,44 +71,39 @@ statement_within(Node *stmt)
 	}
 }
 
-/*
- * Search a raw parse tree for the DEFAULT in arg, a DefaultSearch.  Returns whether it was found.
- */
+/* Search a raw parse tree for the value in arg, a ValueSearch.  Returns whether it was found. */
 static bool
-find_default(Node *node, void *arg)
+find_value(Node *node, void *arg)
 {
-	DefaultSearch *wanted = arg;
+	ValueSearch *wanted = arg;
 	bool		outer = wanted->listed;
 
 	if (node == NULL)
 		return false;
-	if (IsA(node, SetToDefault))
-		return ((SetToDefault *) node)->location == wanted->location;
+	if (exprLocation(node) == wanted->location)
+		return true;
 	if (IsA(node, InsertStmt))
 		wanted->listed = ((InsertStmt *) node)->cols != NIL;
 	else if (IsA(node, MergeWhenClause))
 		wanted->listed = ((MergeWhenClause *) node)->targetList != NIL;
-	if (raw_expression_tree_walker(node, find_default, arg))
+	if (raw_expression_tree_walker(node, find_value, arg))
 		return true;
 	wanted->listed = outer;
 	return false;
 }
 
-/*
- * Is this DEFAULT in an INSERT without a column list?  The analyzed statement does not say, so its
- * source text is parsed again.
- */
-static bool
-is_positional_default(const char *source, const SetToDefault *expr)
+/* The analyzed statement does not say, so its source text is parsed again. */
+CvgColumnList
+cvg_column_list_at(const char *source, int location)
 {
-	DefaultSearch wanted = {expr->location, true};
+	ValueSearch wanted = {location, true};
 
-	foreach_node(RawStmt, raw, raw_parser(source, RAW_PARSE_DEFAULT))
+	foreach_node(RawStmt, raw, location >= 0 ? raw_parser(source, RAW_PARSE_DEFAULT) : NIL)
 	{
-		if (find_default(statement_within(raw->stmt), &wanted))
-			return !wanted.listed;
+		if (find_value(statement_within(raw->stmt), &wanted))
+			return wanted.listed ? CVG_COLUMNS_LISTED : CVG_COLUMNS_BY_POSITION;
 	}
-	return false;
+	return CVG_COLUMNS_UNKNOWN;
 }
 
 /*
@@ -122,7 +118,9 @@ is_meant_as_state(const Query *query, const Expr *expr, const char *source)
 	const RangeTblEntry *values;
 
 	if (IsA(expr, SetToDefault))
-		return source == NULL || !is_positional_default(source, (const SetToDefault *) expr);
+		return source == NULL ||
+			cvg_column_list_at(source, exprLocation((const Node *) expr)) !=
+			CVG_COLUMNS_BY_POSITION;
 
 	/* a literal has passed the input function of row_state, but a null could be anything */
 	if (IsA(expr, Const))

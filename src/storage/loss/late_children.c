@@ -24,6 +24,7 @@
 #include "node/backend/varlena.h"
 #include "node/catalog/descriptors.h"
 #include "node/catalog/terms.h"
+#include "node/catalog/waiting_children.h"
 #include "node/shmem/stamps.h"
 #include "node/sql/own_statements.h"
 #include "node/sql/sql.h"
@@ -347,4 +348,23 @@ cvg_search_late_children(Oid child)
 	/* a row keeps its label if an update leaves it only a parent without a value */
 	if (nlinks > 0)
 		find_late(child, IS_AT_BRANCHES, &(CvgColumnArrays) {0}, nlinks > 1 ? "{NULL}" : "");
+}
+
+void
+cvg_search_waiting_children(Oid child)
+{
+	const char *lacks_parent = "false";
+	int			nest = 0;
+
+	LockRelationOid(child, AccessShareLock);
+	foreach_ptr(CvgLabelLink, link, cvg_links_of(child))
+		lacks_parent = psprintf("%s OR %s OPERATOR(pg_catalog.=) ''", lacks_parent,
+								parent_label_sql(child, link));
+	cvg_waiting_children_forget(child);
+	cvg_pin_setting(&nest, false, "jit", "off");
+	if (strcmp(cvg_ask_table(psprintf("SELECT EXISTS (SELECT FROM %s c WHERE "
+									  CVG_SQL_IS_AT_OFFICES("c") " AND (%s))",
+									  cvg_own_rows(child), lacks_parent), child), "t") == 0)
+		cvg_waiting_children_note(child);
+	cvg_codec_leave(nest);
 }

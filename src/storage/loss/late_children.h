@@ -30,4 +30,7 @@ extern bool cvg_probe_late_children(Oid child, CvgSlice settled);
 /* Record the late rows of a table by reading all of it, except those that only offices have. */
 extern void cvg_search_late_children(Oid child);
 
+/* Bring up to date whether a table has rows that wait (node/catalog/waiting_children.h). */
+extern void cvg_search_waiting_children(Oid child);
+
 #endif							/* CVG_LOSS_LATE_CHILDREN_H */

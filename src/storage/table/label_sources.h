@@ -33,6 +33,11 @@
 #define CVG_TRIGGER_LABEL		"~branch"
 #define CVG_TRIGGER_CHILDREN	"~branch_children"
 
+/* The SQL condition that a row's label is {}, or that of a row of the offices with a reader. */
+#define CVG_SQL_IS_AT_OFFICES(row) \
+	"(" row "." CVG_LABEL_COLUMN " OPERATOR(pg_catalog.=) '{}'" \
+	" OR pg_catalog.starts_with(" row "." CVG_LABEL_COLUMN ", '{NULL,'))"
+
 static inline bool
 cvg_is_label_trigger(const char *name)
 {

@@ -36,6 +36,7 @@
 #include "storage/lmgr.h"
 #include "storage/merge/crdt_column.h"
 #include "storage/state/states.h"
+#include "storage/table/label_sources.h"
 #include "storage/table/relcache.h"
 #include "storage/table/relkey.h"
 #include "storage/table/relrow.h"
@@ -558,6 +559,8 @@ build_rel(Relation relation, Oid rootid, const CvgRegistration *reg)
 	rel->desc = desc;
 	map_columns(rel, relation);
 	rel->oid_columns = cvg_oid_columns(relation);
+	for (int i = 0; relation->trigdesc != NULL && i < relation->trigdesc->numtriggers; i++)
+		rel->has_children |= !strcmp(relation->trigdesc->triggers[i].tgname, CVG_TRIGGER_CHILDREN);
 	set_units(rel);
 	cvg_rel_init_key(rel);
 	rel->moves = cvg_history_moves(rel, past, npast, &rel->nmoves);

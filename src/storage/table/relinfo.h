@@ -113,6 +113,7 @@ typedef struct CvgRel
 	bool		has_shapes;		/* one of them has a cvg_strategy_shape() */
 	bool		has_text;		/* some column travels as text */
 	List	   *oid_columns;	/* attnums of those that can refer to large objects */
+	bool		has_children;	/* other tables take their labels from it: label_sources.h */
 	bool		partitioned;
 	int			nmoves;			/* from units of former definitions to the present ones */
 	int			nlive;			/* the first of them, which rows in the table need */
