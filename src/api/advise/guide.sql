@@ -10,6 +10,13 @@ CREATE FUNCTION converge.orphans("table" regclass, OUT foreign_key name, OUT key
 COMMENT ON FUNCTION converge.orphans(regclass) IS
     'rows whose parent was deleted concurrently on another node, or is quarantined';
 
+CREATE FUNCTION converge.rings("table" regclass, OUT foreign_key name, OUT ring int4, OUT key jsonb,
+    OUT parent_key jsonb, OUT moved_by text, OUT moved_at timestamptz)
+    RETURNS SETOF record
+    LANGUAGE C VOLATILE STRICT PARALLEL UNSAFE ROWS 10 AS 'MODULE_PATHNAME', 'rings';
+COMMENT ON FUNCTION converge.rings(regclass) IS
+    'rows that concurrent moves on different nodes have made their own ancestors';
+
 CREATE FUNCTION converge.only_at() RETURNS trigger
     LANGUAGE C VOLATILE AS 'MODULE_PATHNAME', 'only_at';
 COMMENT ON FUNCTION converge.only_at() IS

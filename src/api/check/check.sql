@@ -83,6 +83,12 @@ CREATE FUNCTION converge_internal.unexamined_keys(OUT "table" regclass, OUT fore
 COMMENT ON FUNCTION converge_internal.unexamined_keys() IS
     'internal: foreign keys of replicated tables that may have orphans which are not reported';
 
+CREATE FUNCTION converge_internal.tables_with_rings(OUT "table" regclass, OUT foreign_key name)
+    RETURNS SETOF record
+    LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 1 AS 'MODULE_PATHNAME', 'tables_with_rings';
+COMMENT ON FUNCTION converge_internal.tables_with_rings() IS
+    'internal: replicated tables in which concurrent moves have made rows their own ancestors';
+
 CREATE FUNCTION converge_internal.large_object_columns(OUT "table" regclass, OUT column_name text)
     RETURNS SETOF record
     LANGUAGE C VOLATILE PARALLEL UNSAFE ROWS 1 AS 'MODULE_PATHNAME', 'large_object_columns';

@@ -38,23 +38,6 @@
  * ----------------------------------------------------------------
  */
 
-/*
- * Return an SQL expression of type jsonb for the key of a table's row "c": the unique index by
- * which replication identifies rows, or else the primary key.  Its value is null if the table has
- * neither.
- */
-static const char *
-row_key_sql(Oid relid)
-{
-	const char *columns = "";
-
-	foreach_ptr(char, name, cvg_key_column_names(relid))
-		columns = psprintf("%s%s%s, c.%s", columns, *columns ? ", " : "", quote_literal_cstr(name),
-						   quote_identifier(name));
-	return *columns ? psprintf("pg_catalog.jsonb_build_object(%s)", columns) :
-		"NULL::pg_catalog.jsonb";
-}
-
 /* Return the quarantined rows of a table or of its root, as the text of a JSON array. */
 static Datum
 quarantined_rows(Oid relid)
@@ -69,7 +52,7 @@ quarantined_rows(Oid relid)
 
 /*
  * Add a result row for each orphan of one foreign key: its own key, its parent's key, and whether
- * the parent is quarantined or missing.  own_key comes from row_key_sql().
+ * the parent is quarantined or missing.  own_key comes from cvg_row_key_sql().
  */
 static void
 put_orphans(FunctionCallInfo fcinfo, const CvgOrphanKey *key, const char *own_key)
@@ -114,7 +97,7 @@ CVG_FUNCTION(orphans)
 	cvg_check_owner_of_all_rows(relid);
 	InitMaterializedSRF(fcinfo, 0);
 	foreach_ptr(CvgOrphanKey, key, cvg_orphan_keys(relid))
-		put_orphans(fcinfo, key, row_key_sql(cvg_root_table(relid)));
+		put_orphans(fcinfo, key, cvg_row_key_sql(cvg_root_table(relid)));
 	return (Datum) 0;
 }
 

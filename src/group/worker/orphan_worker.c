@@ -19,6 +19,9 @@
  * At an office, each table whose labels come from parents is examined in the same ways for late
  * children (storage/loss/late_children.c).  It is searched only daily, or if it is in doubt.
  *
+ * Each foreign key of a table to itself is also searched for rings (storage/loss/rings.c), even if
+ * the table is small.  That is repeated until the moves that a search has read are settled.
+ *
  * The manager starts the worker when there is work, and cancels it as soon as anybody waits for it.
  *
  *-------------------------------------------------------------------------
@@ -43,7 +46,9 @@
 #include "storage/loss/foreign_keys.h"
 #include "storage/loss/late_children.h"
 #include "storage/loss/orphan_keys.h"
+#include "storage/loss/rings.h"
 #include "storage/quarantine/quarantine.h"
+#include "storage/rows/rowscan.h"
 #include "utils/memutils.h"
 #include "utils/snapmgr.h"
 #include "utils/timestamp.h"
@@ -51,6 +56,7 @@
 #define PAUSE_FACTOR	100		/* a pause, in units of the work before it */
 #define REST_FACTOR		10		/* the least pause after a search */
 #define LONG_SEARCH_MS	1000	/* after a longer one, the searches of all keys rest */
+#define LEAST_RING_MS	50		/* a search for rings counts as no less, for the worker's start */
 #define SAVED_US		(10 * USECS_PER_MINUTE) /* the most that counts toward later pauses */
 #define MAX_PAUSE_MS	(SECS_PER_DAY * INT64CONST(1000))
 
@@ -58,11 +64,12 @@
 #define LOOK_MS			2000
 #define IDLE_LOOK_MS	60000
 
-/* A foreign key of large tables, or a table that may have late children. */
+/* A foreign key of large tables or to its own table, or a table that may have late children. */
 typedef struct Job
 {
 	CvgOrphanKey *key;			/* NULL for such a table; its record has its OID */
 	CvgOrphanRecord *record;
+	bool		is_for_rings;	/* then "can_probe" in its record says that moves are unsettled */
 	TimestampTz began_at;		/* of the running probe or search */
 } Job;
 
@@ -89,6 +96,18 @@ compare_jobs(const ListCell *a, const ListCell *b)
 								  ((const Job *) lfirst(b))->record->searched_at);
 }
 
+/* Add the search for the rings of a key to an Agenda. */
+static void
+add_ring_job(Agenda *agenda, CvgOrphanKey *key, List *records)
+{
+	Job		   *job = palloc_object(Job);
+
+	*job = (Job) {key, cvg_orphan_record_of(records, cvg_ring_record_id(key)), true};
+	agenda->kept = lappend_oid(agenda->kept, job->record->foreign_key);
+	if (key->size != CVG_KEY_LOCKED)
+		agenda->jobs = lappend(agenda->jobs, job);
+}
+
 /* List the jobs of an Agenda.  A CvgAttemptFn, to be undone so that no table stays locked. */
 static void
 read_agenda(void *arg)
@@ -100,6 +119,8 @@ read_agenda(void *arg)
 	{
 		Job		   *job;
 
+		if (cvg_key_can_form_rings(key))
+			add_ring_job(agenda, key, records);
 		if (key->size != CVG_KEY_SMALL)
 			agenda->kept = lappend_oid(agenda->kept, key->id);
 		if (key->size != CVG_KEY_LARGE)
@@ -170,10 +191,21 @@ has_rested(const CvgOrphanRecord *record)
 
 /* Is a key to be probed now? */
 static bool
-probe_is_due(const Agenda *agenda, const CvgOrphanRecord *record)
+probe_is_due(const Agenda *agenda, const Job *job)
 {
-	return (record->can_probe || record->found != NULL) &&
+	const CvgOrphanRecord *record = job->record;
+
+	return !job->is_for_rings && (record->can_probe || record->found != NULL) &&
 		agenda->changed_at >= record->probed_at && has_paused(record->probe_after);
+}
+
+/* Will a Job be due after its pause, because of what was written up to this time? */
+static bool
+has_unseen_changes(const Job *job, TimestampTz changed_at)
+{
+	if (job->key == NULL)
+		return job->record->can_probe && changed_at >= job->record->probed_at;
+	return changed_at >= job->record->searched_at || (job->is_for_rings && job->record->can_probe);
 }
 
 /* Is a key to be searched now? */
@@ -184,7 +216,7 @@ search_is_due(const Agenda *agenda, const Job *job)
 
 	if (!cvg_orphan_record_in_doubt(record) &&
 		!cvg_has_passed(record->searched_at, GetCurrentTimestamp(), MAX_PAUSE_MS) &&
-		(job->key == NULL || agenda->changed_at < record->searched_at ||
+		(job->key == NULL || !has_unseen_changes(job, agenda->changed_at) ||
 		 !has_paused(record->search_after)))
 		return false;
 	foreach_ptr(Job, other, agenda->jobs)
@@ -235,14 +267,6 @@ has_changed(CvgDb *db)
 	return seen != before;
 }
 
-/* Will a Job be due after its pause, because of what was written up to this time? */
-static bool
-has_unseen_changes(const Job *job, TimestampTz changed_at)
-{
-	return job->key != NULL ? changed_at >= job->record->searched_at :
-		job->record->can_probe && changed_at >= job->record->probed_at;
-}
-
 void
 cvg_orphan_worker_tend(CvgDb *db)
 {
@@ -273,7 +297,7 @@ cvg_orphan_worker_tend(CvgDb *db)
 	expects_work = list_length(agenda.kept) > list_length(agenda.jobs);
 	foreach_ptr(Job, job, agenda.jobs)
 	{
-		is_due = is_due || probe_is_due(&agenda, job->record) ||
+		is_due = is_due || probe_is_due(&agenda, job) ||
 			search_is_due(&agenda, job);
 		expects_work |= is_due || has_unseen_changes(job, changed_at) ||
 			cvg_orphan_record_in_doubt(job->record);
@@ -345,6 +369,29 @@ probe(void *arg)
 		record->settled = settled;
 }
 
+/* Search the key of a Job for rings.  If there is none, settle the moves that all nodes have. */
+static void
+search_rings(Job *job)
+{
+	CvgOrphanRecord *record = job->record;
+	CvgDb	   *db = cvg_db_find(MyDatabaseId);
+	CvgRingSearch search = {job->key, record->settled,.limit = CVG_FOUND_ROWS};
+	CvgSlice	stable = record->settled;
+
+	/* the snapshot must be newer than the reports, and than the lock */
+	if (db != NULL)
+		(void) cvg_members_stable(db, job->began_at, &stable);
+	cvg_row_scan_lock(list_make1_oid(cvg_root_table(job->key->table)));
+	PushActiveSnapshot(GetLatestSnapshot());
+	cvg_search_rings(&search);
+	record->found = cvg_rings_selection(&search);
+	PopActiveSnapshot();
+	record->can_probe = record->found == NULL && stable.len > 0 &&
+		!cvg_vclock_covered(search.moves, stable);
+	if (record->found == NULL)
+		record->settled = stable;
+}
+
 /* Search the key of a Job.  A CvgAttemptFn. */
 static void
 search(void *arg)
@@ -355,6 +402,11 @@ search(void *arg)
 	{
 		cvg_search_late_children(job->record->foreign_key);
 		cvg_search_waiting_children(job->record->foreign_key);
+		return;
+	}
+	if (job->is_for_rings)
+	{
+		search_rings(job);
 		return;
 	}
 	job->record->can_probe = cvg_can_probe(job->key);
@@ -433,7 +485,9 @@ run_search(const Agenda *agenda, Job *job)
 	ErrorData  *error = attempt(search, job, &record->search_ms);
 
 	record->searched_at = job->began_at;
-	record->search_after = end_of_pause(agenda, record->search_after, record->search_ms);
+	record->search_after =
+		end_of_pause(agenda, record->search_after,
+					 Max(record->search_ms, job->is_for_rings ? LEAST_RING_MS : 0));
 	record->sqlstate = NULL;
 	if (has_given_way(error))
 		record->doubted_at = job->began_at;
@@ -472,7 +526,7 @@ cvg_orphan_worker_main(Datum arg)
 	agenda = current_agenda(changed_at);
 	foreach_ptr(Job, job, agenda.jobs)
 	{
-		if (probe_is_due(&agenda, job->record))
+		if (probe_is_due(&agenda, job))
 			run_probe(&agenda, job);
 	}
 	foreach_ptr(Job, job, agenda.jobs)

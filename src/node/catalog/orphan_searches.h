@@ -5,7 +5,7 @@
  *
  * group/worker/orphan_worker.c writes a record for each foreign key whose tables are too large for
  * converge.check(), and explains *searches* and *probes*.  A table whose labels come from parents
- * has one too, under its own OID.  Nothing is on record before ALTER EXTENSION UPDATE.
+ * has one too, under its own OID, and so do the rings of a foreign key (storage/loss/rings.h).
  *
  * All functions need only a transaction.
  *

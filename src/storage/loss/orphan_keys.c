@@ -34,9 +34,6 @@
 #include "utils/relcache.h"
 #include "utils/snapmgr.h"
 
-/* How many orphans a search names. */
-#define FOUND_ROWS		20
-
 /* So many bytes of deleted or quarantined parents are looked up with one query. */
 #define BATCH_BYTES		((Size) 32 * 1024 * 1024)
 
@@ -232,6 +229,18 @@ cvg_key_column_names(Oid rootid)
 	return names;
 }
 
+const char *
+cvg_row_key_sql(Oid rootid)
+{
+	const char *columns = "";
+
+	foreach_ptr(char, name, cvg_key_column_names(rootid))
+		columns = psprintf("%s%s%s, c.%s", columns, *columns ? ", " : "", quote_literal_cstr(name),
+						   quote_identifier(name));
+	return *columns ? psprintf("pg_catalog.jsonb_build_object(%s)", columns) :
+		"NULL::pg_catalog.jsonb";
+}
+
 /*
  * Return an SQL expression for a row "c" of a table, whose value is the text of a condition that
  * selects this row.  Without a key, the condition holds only until the row is updated.
@@ -312,23 +321,36 @@ parent_is_gone(const CvgOrphanKey *key, CvgColumnArrays *arrays)
 	return e.condition;
 }
 
-/* Find orphans among the rows "c" that meet a condition, which has these parameters. */
+/* Do what cvg_select_rows() does, for clauses that have these parameters. */
 static char *
-find_orphans(const CvgOrphanKey *key, const char *condition, CvgColumnArrays *arrays)
+select_rows(const CvgOrphanKey *key, const char *clauses, CvgColumnArrays *arrays)
 {
-	char	   *query = psprintf("SELECT %s %s AND (%s)", selection_sql(cvg_root_table(key->table)),
-								 cvg_orphan_clauses(key), condition);
+	char	   *query = psprintf("SELECT %s %s", selection_sql(cvg_root_table(key->table)),
+								 clauses);
 	StringInfoData found;
 	CvgAsOwner	outer;
 	Portal		portal;
 
 	initStringInfo(&found);
 	portal = cvg_orphan_cursor(key, query, arrays->n, arrays->types, arrays->values, &outer);
-	SPI_cursor_fetch(portal, true, FOUND_ROWS);
+	SPI_cursor_fetch(portal, true, CVG_FOUND_ROWS);
 	for (uint64 i = 0; i < SPI_processed; i++)
 		appendStringInfo(&found, "%s%s", i > 0 ? " OR " : "", cvg_sql_text(i, 1));
 	cvg_orphan_cursor_close(portal, &outer);
 	return found.len > 0 ? found.data : NULL;
+}
+
+char *
+cvg_select_rows(const CvgOrphanKey *key, const char *clauses)
+{
+	return select_rows(key, clauses, &(CvgColumnArrays) {0});
+}
+
+/* Find orphans among the rows "c" that meet a condition, which has these parameters. */
+static char *
+find_orphans(const CvgOrphanKey *key, const char *condition, CvgColumnArrays *arrays)
+{
+	return select_rows(key, psprintf("%s AND (%s)", cvg_orphan_clauses(key), condition), arrays);
 }
 
 char *

@@ -25,6 +25,9 @@
 #define CVG_SMALL_PAGES	2000
 #define CVG_ALL_PAGES	10000
 
+/* How many rows a search names. */
+#define CVG_FOUND_ROWS	20
+
 /* Can converge.check() read the tables of a foreign key by itself? */
 typedef enum CvgKeySize
 {
@@ -70,6 +73,14 @@ extern void cvg_orphan_cursor_close(Portal portal, const CvgAsOwner *outer);
 
 /* Return the names of the columns by which replication, or else a primary key, identifies rows. */
 extern List *cvg_key_column_names(Oid rootid);
+
+/* Return an SQL expression of type jsonb for those columns of a row "c"; null if there are none. */
+extern const char *cvg_row_key_sql(Oid rootid);
+
+/*
+ * Return a condition that selects a few of the rows "c" in these FROM and WHERE clauses, or NULL.
+ */
+extern char *cvg_select_rows(const CvgOrphanKey *key, const char *clauses);
 
 /*
  * Find orphans by reading both tables.  ERROR if the table's owner cannot read all their rows.

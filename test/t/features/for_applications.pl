@@ -17,6 +17,8 @@ CREATE TABLE login (id int PRIMARY KEY, name text NOT NULL UNIQUE, n int);
 CREATE TABLE cache (id int PRIMARY KEY);
 INSERT INTO person VALUES (1, 'ann', 'Rome'), (2, 'bob', 'Rome');
 INSERT INTO login VALUES (1, 'ann', 0);
+CREATE TABLE folder (id int PRIMARY KEY, parent int REFERENCES folder);
+INSERT INTO folder VALUES (1), (2);
 SQL
 for my $name (@names)
 {
@@ -117,13 +119,16 @@ $paris->sql("SELECT converge.set_table_options('$_', on_delete => 'delete_wins')
 apart(
 	q{UPDATE person SET city = 'Bern' WHERE id = 1; DELETE FROM person WHERE id = 2;
 	INSERT INTO person VALUES (3, 'cy'), (5, 'di'), (7, 'ed'); INSERT INTO visit VALUES (1, 7);
-	INSERT INTO tag VALUES (1, 'red'); INSERT INTO room VALUES (1, 'hall'); DELETE FROM login},
+	INSERT INTO tag VALUES (1, 'red'); INSERT INTO room VALUES (1, 'hall'); DELETE FROM login;
+	UPDATE folder SET parent = 2 WHERE id = 1},
 	q{UPDATE person SET city = 'Oslo' WHERE id = 1;
 	INSERT INTO person VALUES (4, 'cy'), (6, 'di'), (7, 'flo');
 	UPDATE person SET city = 'Rome' WHERE id = 4;
 	INSERT INTO orders VALUES (1, 2), (2, 4);
 	INSERT INTO tag VALUES (2, 'red'); INSERT INTO room VALUES (2, 'hall');
-	UPDATE login SET n = 1});
+	UPDATE login SET n = 1; UPDATE folder SET parent = 1 WHERE id = 2});
+both_ok(q{SELECT count(*) FROM converge.rings('folder')}, '2', 'two moves have closed a ring');
+$paris->sql('UPDATE folder SET parent = NULL');
 both_ok('SELECT count(*) FROM login', '0',
 	'with a table option, a delete wins over a later update');
 both_ok(q{SELECT lost, kept FROM converge.losses WHERE column_name = 'city'},

@@ -1,5 +1,6 @@
--- Findings about quarantined, differing and orphaned rows, which need a decision.  api/mend/offer.h
--- explains the choices in the hints, and ../check.sql lists the columns of these queries.
+-- Findings about quarantined, differing and orphaned rows, and rings, which need a decision.
+-- api/mend/offer.h explains the choices in the hints, and ../check.sql lists the columns of these
+-- queries.
 
 -- code: rows_quarantined
 SELECT 'warn' AS level,
@@ -61,6 +62,18 @@ SELECT 'warn' AS level,
     format('SELECT * FROM converge.orphans(%L);', converge_internal.qualified(o."table")) AS command
 FROM (SELECT DISTINCT * FROM converge_internal.tables_with_orphans()) o,
     converge_internal.printed_choices(o."table", 'rows_orphaned', o.foreign_key) p;
+
+-- code: rows_in_ring
+-- needs: pg_catalog.pg_constraint WHERE conrelid = confrelid AND conrelid <> 0
+SELECT 'warn' AS level,
+    format('table %s', r."table") AS subject,
+    format('rows are their own ancestors by foreign key "%s", after moves on different nodes',
+        r.foreign_key) AS finding,
+    'This query lists the rows of each ring, and who has moved them. They and the rows below them '
+        || 'cannot be reached from a root, and a recursive query for their ancestors may never '
+        || 'end. Give one row of each ring another parent.' AS hint,
+    format('SELECT * FROM converge.rings(%L);', converge_internal.qualified(r."table")) AS command
+FROM (SELECT DISTINCT * FROM converge_internal.tables_with_rings()) r;
 
 -- code: foreign_key_unexamined
 SELECT CASE WHEN u.obstacle IN ('failed', 'overdue') THEN 'warn' ELSE 'ok' END AS level,
