@@ -69,6 +69,8 @@ static const CvgFinishStep before_commit[] = {
 	{cvg_migration_before_commit, CVG_ON_DDL},
 	/* completes the past that new terms hide from branches */
 	{cvg_openings_before_commit, CVG_ON_DDL},
+	/* moves sequences past the ids of the rows that were applied */
+	{cvg_applied_ids_before_commit, CVG_ON_MARKS},
 	/* records how far sequences have advanced */
 	{cvg_marks_before_commit, CVG_ON_MARKS},
 	/* announces that a peer's migration is arriving */

@@ -69,6 +69,7 @@ extern void cvg_migration_before_commit(void);
 extern void cvg_local_migrations_before_commit(void);
 extern void cvg_openings_before_commit(void);
 extern void cvg_future_access_before_commit(void);
+extern void cvg_applied_ids_before_commit(void);
 extern void cvg_marks_before_commit(void);
 extern void cvg_arrivals_before_commit(void);
 extern void cvg_shelves_before_commit(void);

@@ -41,8 +41,8 @@ extern bool cvg_holds_check(Oid rootid);
 extern void cvg_ids_row_written(Relation rel, Oid root, TupleTableSlot *old, TupleTableSlot *row);
 
 /*
- * Move sequences past the ids in another node's row that is about to be applied, or act on the row
- * if it is in converge.sequence_marks.  The arguments are as for cvg_ids_row_written().
+ * Have the commit move sequences past the ids in another node's row that is about to be applied, or
+ * act on the row if it is in converge.sequence_marks.  The arguments are as above.
  */
 extern void cvg_ids_row_arrived(Relation rel, Oid root, TupleTableSlot *old, TupleTableSlot *row);
 

@@ -5,9 +5,11 @@
  * entries that arrive late, and a tail that is lost with its node.  No node gets further ahead of
  * its standby, or of its entries that have left it, than the least margin, or than one and a half
  * of the busiest day that those have seen.  An import reaches all nodes before they draw again.  An
- * owner who goes back names a value after those that nobody has heard of.
+ * owner who goes back names a value after those that nobody has heard of, and has deleted the rows
+ * beyond it.  The values that other nodes' rows make a node skip count for its standby's lag.
  *
- * What must hold: no id is used twice, and a leap is no longer than the sequence's use explains.
+ * What must hold: no id is used twice, an id is larger than those that its node has applied, and a
+ * leap is no longer than the sequence's use explains.
  */
 #include "seeds.h"
 
@@ -30,6 +32,7 @@ typedef struct Entry
 	int64		last;			/* of these, or of the reserved values */
 	CvgIdDay	busiest;		/* of the marks so far */
 	int			most_draws;
+	int64		row;			/* the highest id of its drawn rows; 0: none */
 } Entry;
 
 /* What a backup or a standby has. */
@@ -37,6 +40,7 @@ typedef struct Disk
 {
 	int64		next;
 	int			applied;
+	int64		applied_id;		/* the highest of the rows that exist */
 	int64		reserved;		/* by the latest mark */
 	CvgIdDay	days[DAYS];		/* as the marks count them */
 	int			most_draws;		/* that there really were on one day */
@@ -57,6 +61,7 @@ typedef struct Node
 	int			draws_today;
 	int			lagging_draws;	/* that the standby lacks */
 	int64		unsent_mark;	/* 0: none */
+	int64		unsent_row;		/* likewise */
 	int			unsent_draws;
 	int			heard_draws;	/* most_draws when it last sent a mark */
 	bool		is_heard;		/* a mark has left it since it last leapt */
@@ -146,15 +151,16 @@ update_standby(Node *node)
 static void
 send_mark(Node *node)
 {
-	if (node->unsent_mark != 0)
-	{
+	if (node->unsent_mark != 0 || node->unsent_row != 0)
 		entries[nentries++] = (Entry) {node - nodes, node->life, false, 0, node->unsent_mark,
 									   {today, cvg_id_busiest(node->disk.days, DAYS)},
-									   node->disk.most_draws};
+									   node->disk.most_draws, node->unsent_row};
+	if (node->unsent_mark != 0)
+	{
 		node->is_heard = true;
 		node->heard_draws = node->disk.most_draws;
 	}
-	node->unsent_mark = node->unsent_draws = 0;
+	node->unsent_mark = node->unsent_row = node->unsent_draws = 0;
 }
 
 /* What the node has sent does not tell where it draws from now on. */
@@ -220,6 +226,10 @@ draw(Node *node)
 		use(value, next_value(node) - reach + step - 1);
 	else
 		use(value - reach, value - reach + step - 1);
+	if (uses[nuses - 1].first <= node->disk.applied_id)
+		fail("id " INT64_FORMAT " after a row with " INT64_FORMAT, uses[nuses - 1].first,
+			 node->disk.applied_id);
+	node->unsent_row = uses[nuses - 1].last;
 }
 
 static void
@@ -236,6 +246,23 @@ leap(Node *node, int64 known)
 		add_stretch(node, (CvgIdStretch) {Max(next, known), node->disk.next, CVG_IDS_LEAPT});
 }
 
+/* As schema/ids/applied_ids.c does before a commit. */
+static void
+pass_rows(Node *node, const CvgAppliedIds *ids)
+{
+	int64		next;
+
+	if (ids->replayed != CVG_ID_NO_BOUND)
+	{
+		leap(node, ids->replayed);
+		add_stretch(node, (CvgIdStretch) {CVG_ID_NO_BOUND, ids->replayed, CVG_IDS_DRAWN});
+	}
+	next = node->disk.next;
+	move(node, ids->bound);
+	if (cvg_id_follows_jump(&node->share, next, ids))
+		add_stretch(node, (CvgIdStretch) {next, ids->bound, CVG_IDS_LEAPT});
+}
+
 static void
 apply(Node *node)
 {
@@ -243,14 +270,17 @@ apply(Node *node)
 	const Entry *entry = &entries[node->disk.applied++];
 	const CvgIdShare *share = &node->share;
 	int64		before = node->disk.next;
+	CvgAppliedIds ids = CVG_NO_APPLIED_IDS;
 
 	for (int64 id = entry->first; entry->is_import && id <= entry->last; id++)
+		cvg_id_note_applied(share, &ids, id, replayed);
+	if (entry->row != 0 && entry->node != node - nodes)
 	{
-		if (cvg_id_is_in_share(share, id))
-			move(node, cvg_id_after_import(share, node->disk.next, cvg_id_after_row(share, id),
-										   replayed, margin_of(node), clock_ms));
+		cvg_id_note_applied(share, &ids, entry->row, replayed);
+		node->disk.applied_id = Max(node->disk.applied_id, entry->row);
 	}
-	if (!entry->is_import && entry->node == node - nodes && entry->life != node->life)
+	pass_rows(node, &ids);
+	if (entry->last != 0 && entry->node == node - nodes && entry->life != node->life)
 	{
 		int64		known = cvg_id_after_value(share, entry->last);
 
@@ -264,6 +294,8 @@ apply(Node *node)
 		note_jump(node);
 		update_standby(node);
 	}
+	else
+		node->lagging_draws += (node->disk.next - before) / share->stride;
 }
 
 static void
@@ -298,7 +330,7 @@ begin_life(Node *node, Disk from)
 	node->disk = from;
 	node->life++;
 	node->born = nentries;
-	node->reserved = node->unsent_mark = node->unsent_draws = 0;
+	node->reserved = node->unsent_mark = node->unsent_row = node->unsent_draws = 0;
 	node->ids_today = node->draws_today = 0;
 	node->is_heard = false;
 	leap(node, Max(from.next, cvg_id_after_value(&node->share, from.reserved)));
@@ -336,7 +368,7 @@ go_back(Node *node)
 	memcpy(node->disk.stretches, room, after.n * sizeof(CvgIdStretch));
 	node->disk.nstretches = after.n;
 	node->disk.next = to;
-	node->disk.reserved = 0;
+	node->disk.reserved = node->disk.applied_id = 0;
 	note_jump(node);
 	update_standby(node);
 }

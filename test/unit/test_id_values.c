@@ -122,6 +122,21 @@ check_margins(const CvgIdShare *serial, const CvgIdShare *pooled)
 }
 
 static void
+check_applied(const CvgIdShare *serial)
+{
+	CvgAppliedIds ids = CVG_NO_APPLIED_IDS;
+
+	for (int64 id = 1; id < 1600; id += 16)
+		cvg_id_note_applied(serial, &ids, id, id < 800);
+	CHECK(ids.bound == 1586 && ids.replayed == 786 && ids.ours.first > ids.ours.last, "100 rows");
+	CHECK(!cvg_id_follows_jump(serial, 2, &ids), "they explain how far the sequence moves");
+	cvg_id_note_applied(serial, &ids, 16001, false);
+	cvg_id_note_applied(serial, &ids, 34, false);
+	CHECK(ids.bound == 16002 && ids.ours.first == 34 && ids.ours.last == 34, "in any order");
+	CHECK(cvg_id_follows_jump(serial, 2, &ids), "a row after a leap");
+}
+
+static void
 check_going_back(const CvgIdShare *serial)
 {
 	CvgIdStretch skipped[] = {{5000, 9000, CVG_IDS_LEAPT}, {20000, 30000, CVG_IDS_SET}};
@@ -152,7 +167,7 @@ main(void)
 	pooled = share_of(1, PG_INT64_MAX, 50, 1, 16);
 	CHECK(cvg_id_next(&serial, 3) == 18, "the values that earlier releases gave a share");
 	CHECK(cvg_id_next(&pooled, 1) == 801, "no block at the start value");
-	CHECK(!cvg_id_is_in_share(&serial, 17), "the rows of other nodes move nothing");
+	CHECK(!cvg_id_is_in_share(&serial, 17), "an id of another node");
 	CHECK(cvg_id_leap(&serial, 2, 2, MARGIN, 0) == 4000002, "the shortest leap");
 	CHECK(cvg_id_leap(&serial, 2, 2, MARGIN, CVG_LEAP_PERIOD_MS / 2) == 6000002, "a later one");
 	CHECK(cvg_id_leap(&serial, 4000002, 2, MARGIN, 500) == 4000002, "no second one");
@@ -164,6 +179,7 @@ main(void)
 		  !cvg_id_continues(&serial, 2, 4000002, MARGIN), "a leap begins another run");
 	CHECK(!cvg_id_share_init(&small, 1, PG_INT64_MAX, 1, PG_INT64_MAX / 4, 1, 16), "a huge step");
 	check_margins(&serial, &pooled);
+	check_applied(&serial);
 	check_going_back(&serial);
 	for (int i = 0; i < 200; i++)
 	{

@@ -20,6 +20,7 @@
 #define NEAR_LEAP_PART	4		/* "shortly before" a leap is 1/4 of its length */
 #define RESERVE_PART	16		/* a row must leave 1/16 of the values that are left ... */
 #define NEAR_VALUES		100		/* ... unless it is within so many values */
+#define JUMP_VALUES		32		/* rows that leave out so many values have jumped */
 
 /* Return "value" modulo a positive divisor.  Unlike with %, the result is never negative. */
 static int64
@@ -238,11 +239,28 @@ cvg_id_leap(const CvgIdShare *share, int64 next, int64 known, int margin, int64 
 	return next >= clear ? next : advance(clear, more, share->stride);
 }
 
-int64
-cvg_id_after_import(const CvgIdShare *share, int64 next, int64 bound, bool replayed, int margin,
-					int64 clock_ms)
+/* ----------------------------------------------------------------
+ *		Rows of other nodes
+ * ----------------------------------------------------------------
+ */
+
+void
+cvg_id_note_applied(const CvgIdShare *share, CvgAppliedIds *ids, int64 id, bool replayed)
 {
-	return replayed ? cvg_id_leap(share, next, bound, margin, clock_ms) : Max(next, bound);
+	int64		bound = cvg_id_after_row(share, id);
+
+	ids->rows++;
+	ids->bound = Max(ids->bound, bound);
+	if (replayed)
+		ids->replayed = Max(ids->replayed, bound);
+	if (cvg_id_is_in_share(share, id))
+		ids->ours = (CvgIdRun) {Min(ids->ours.first, id), Max(ids->ours.last, id)};
+}
+
+bool
+cvg_id_follows_jump(const CvgIdShare *share, int64 next, const CvgAppliedIds *ids)
+{
+	return ids->bound > advance(next, ids->rows + JUMP_VALUES, share->stride);
 }
 
 /* ----------------------------------------------------------------

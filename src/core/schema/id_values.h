@@ -20,11 +20,13 @@
  *   day.
  * - Leaps.  A new incarnation *leaps*: it skips a *margin* after the last value that it knows of,
  *   for values that were generated and have not arrived.  It leaps again whenever it learns of a
- *   later value: from a mark, or from an import that is older than itself, which its former
- *   incarnation may have followed.
+ *   later value: from a mark, or from an import or row that is older than itself, which its former
+ *   incarnation may have followed.  These leaps do not add up: each counts from the value learned.
  * - Margins.  The margin is a multiple of the ids of the busiest recent day.  A burst raises it as
  *   soon as its marks have reached the standby or a peer, and nobody waits for that.
  * - Imports.  A row with an explicit id, or a setval(), moves the sequence past its value.
+ * - Rows.  So does a row that another node has given an id of its own share, so that an id is
+ *   larger than those that its node has applied.  All sequences thus advance at the group's pace.
  * - Going back.  A node records the values that it skips, and returns only to those.  When it
  *   reaches the values that it has generated after them, it passes over these.
  *
@@ -180,12 +182,32 @@ extern bool cvg_id_continues(const CvgIdShare *share, int64 marked, int64 value,
 extern int64 cvg_id_leap(const CvgIdShare *share, int64 next, int64 known, int margin,
 						 int64 clock_ms);
 
+/* ---- Rows of other nodes ---- */
+
+/* What the ids in a batch of applied rows demand of a sequence. */
+typedef struct CvgAppliedIds
+{
+	int64		rows;
+	int64		bound;			/* the sequence moves here, ... */
+	int64		replayed;		/* ... and leaps from here, unless this is CVG_ID_NO_BOUND */
+	CvgIdRun	ours;			/* the lowest and the highest id that is in our share */
+} CvgAppliedIds;
+
+#define CVG_NO_APPLIED_IDS \
+	((CvgAppliedIds) {0, CVG_ID_NO_BOUND, CVG_ID_NO_BOUND, {CVG_ID_EXHAUSTED, CVG_ID_NO_BOUND}})
+
 /*
- * Return the new bound after an import that ends before "bound".  "replayed" says that the import
- * is older than this incarnation, which then leaps.
+ * Add the id of a row to a batch.  "replayed" says that the row is older than this incarnation, so
+ * that the former one may have generated the values after it.
  */
-extern int64 cvg_id_after_import(const CvgIdShare *share, int64 next, int64 bound, bool replayed,
-								 int margin, int64 clock_ms);
+extern void cvg_id_note_applied(const CvgIdShare *share, CvgAppliedIds *ids, int64 id,
+								bool replayed);
+
+/*
+ * Does a batch take a sequence from "next" much further than its number of rows explains?  Then its
+ * writer has probably leapt, and the values between are worth recording as skipped.
+ */
+extern bool cvg_id_follows_jump(const CvgIdShare *share, int64 next, const CvgAppliedIds *ids);
 
 /* ---- Going back ---- */
 

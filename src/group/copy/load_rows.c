@@ -488,8 +488,7 @@ write_batch(CvgLoad *load)
 		MemoryContextSwitchTo(old);
 	}
 
-	/* ids usually ascend, so backwards a sequence is moved only once */
-	for (int i = load->n - 1; i >= 0; i--)
+	for (int i = 0; i < load->n; i++)
 		cvg_ids_row_arrived(target->rel, target->info->rootid, NULL, load->slots[i]);
 	table_multi_insert(target->rel, load->slots, load->n, GetCurrentCommandId(true), 0, bulk);
 	ReleaseBulkInsertStatePin(bulk);

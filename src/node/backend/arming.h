@@ -25,7 +25,7 @@ typedef enum CvgConcern
 	/* these are armed */
 	CVG_ON_ROWS = 1 << 0,		/* replicated rows or their metadata are used */
 	CVG_ON_DDL = 1 << 1,		/* a command, or a wait for one */
-	CVG_ON_MARKS = 1 << 2,		/* a sequence has to be recorded */
+	CVG_ON_MARKS = 1 << 2,		/* a sequence has to be moved or recorded */
 	CVG_ON_SETVAL = 1 << 3,		/* the server's setval() may have run */
 	CVG_ON_PEERS = 1 << 4,		/* the session serves a peer, or gives orders to workers */
 	CVG_ON_SHARDS = 1 << 5,

@@ -70,6 +70,7 @@ cvg_apply_begin(void)
 	CvgApply   *ap = cvg_apply_state();
 
 	memset(&ap->counts, 0, offsetof(CvgApply, header) - offsetof(CvgApply, counts));
+	ap->header.origin = cvg_slice(NULL, 0);
 	cvg_apply_context(NULL, NULL);
 	cvg_worker_begin();
 	ap->db = cvg_db();

@@ -298,6 +298,7 @@ restore_entry(CvgApply *ap, const CvgQuarantinedChange *change)
 	ap->joining = ap->resyncing = change->resync_peer != NULL;
 	ap->peer = change->resync_peer;
 	ap->header = ap->joining ? (CvgEntryHeader) {0} : change->entry;
+	ap->entry_stamp = ap->header.stamp;
 	ap->body = (CvgBody) {.ndescriptors = n,.nchanges = 1};
 	ap->stable.clock = change->stable;
 	ap->entry_maps = palloc0(sizeof(CvgMap *) * n);

@@ -11,6 +11,7 @@
 #include "node/compat.h"
 
 #include "node/backend/utility.h"
+#include "schema/ids/sequence.h"
 
 /*
  * The FuncExpr.funcformat of a call of shared_nextval() that stands for an identity column, and so
@@ -65,6 +66,14 @@ extern void cvg_unrouted_realign(void);
 
 /* Register the invalidation callback for the cache of id columns. */
 extern void cvg_id_columns_init(void);
+
+/* ---- applied_ids.c ---- */
+
+/* Have a sequence move past the id of a row that is being applied, if the row calls for that. */
+extern void cvg_note_applied_id(CvgSequence *seq, int64 id);
+
+/* Make those moves now, as the commit would.  Call this before a sequence may be restarted. */
+extern void cvg_pass_applied_ids(void);
 
 /* ---- id_types.c ---- */
 

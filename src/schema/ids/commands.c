@@ -248,6 +248,8 @@ cvg_ids_utility(CvgUtility *u)
 	if (IsA(stmt, DiscardStmt) && (((DiscardStmt *) stmt)->target == DISCARD_ALL ||
 								   ((DiscardStmt *) stmt)->target == DISCARD_SEQUENCES))
 		cvg_forget_setval(InvalidOid);
+	if (IsA(stmt, AlterSeqStmt) || IsA(stmt, TruncateStmt))
+		cvg_pass_applied_ids();
 	if (IsA(stmt, AlterSeqStmt) && may_write)
 		alter_sequence(u, (AlterSeqStmt *) stmt);
 	else if (IsA(stmt, TruncateStmt) && ((TruncateStmt *) stmt)->restart_seqs && may_write)

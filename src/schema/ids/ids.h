@@ -16,6 +16,7 @@
  * column_limits.c  keeps such a leap within what the columns can store
  * gaps.c           records skipped values; way_back.c decides whether a sequence may return to them
  * rows.c           moves sequences past the ids that rows are inserted with
+ * applied_ids.c    does that for the rows of other nodes, once in a transaction
  * range.c          returns a restored node to its group's range of offsets
  * commands.c       follows RESTART, and sequences that are renamed or dropped
  * time_ids.c       next_id() and uuid7(), which need no sequence

@@ -24,8 +24,9 @@
  * request (CVG_IDS_SET), or as used (CVG_IDS_DRAWN).  A sequence may go back only to skipped
  * values.
  *
- * A new incarnation leaps when it begins, and again whenever a mark or a replayed import arrives
- * that shows a later value.
+ * A new incarnation leaps when it begins, and again whenever a mark, or a replayed import or row,
+ * shows a later value.  Each leap counts from that value, so a node that has caught up is one leap
+ * past the latest.  Rows that were written after the incarnation began cause no leap.
  *
  *-------------------------------------------------------------------------
  */
@@ -254,40 +255,34 @@ cvg_sequence_follow(CvgSequence *seq, int64 first, int64 bound)
 		(void) cvg_sequence_pass(seq, bound);
 }
 
-/*
- * Cache a sequence's margin and its narrowest column's limit, once for all rows of a transaction.
- */
-static void
-prepare_for_rows(CvgSequence *seq, int64 bound)
+bool
+cvg_row_is_replayed(const CvgSequence *seq, bool is_ours)
 {
-	if (seq->margin_xid == GetTopTransactionId() && seq->narrowest >= bound)
-		return;
-	seq->margin = margin_of(seq, cvg_marks_busiest(seq, cvg_marks_of(seq->relid)), 0);
-	seq->narrowest = cvg_narrowest_limit(seq, bound);
-	seq->margin_xid = GetTopTransactionId();
+	const CvgApply *ap = cvg_apply_state();
+
+	/*
+	 * Other nodes follow our leap, and write rows with ids beyond it.  With any slack, we would
+	 * leap over those again and again.  So only an import gets slack, and not with blocks of ids,
+	 * where the ordinary rows of the next offset may touch ours.
+	 */
+	if (is_ours)
+		return is_replayed(seq->share.step == 1 ? STAMP_SLACK_US : 0);
+	return (ap->entry_stamp != 0 || ap->joining) && is_replayed(0);
 }
 
 void
-cvg_sequence_follow_row(CvgSequence *seq, int64 id)
+cvg_sequence_leap_over_rows(CvgSequence *seq, int64 bound)
 {
-	/*
-	 * With blocks of ids, the ordinary rows of the next offset may touch our blocks.  With any
-	 * slack, two nodes with new replica ids would leap over each other at each such row.
-	 */
-	bool		replayed = is_replayed(seq->share.step == 1 ? STAMP_SLACK_US : 0);
-	int64		bound = cvg_id_after_row(&seq->share, id);
+	int			margin = margin_of(seq, cvg_marks_busiest(seq, cvg_marks_of(seq->relid)), 0);
 	int64		next = cvg_sequence_next(seq, NULL);
-	CvgIdShare	share;
 
-	if (replayed)
-		prepare_for_rows(seq, bound);
-	share = share_up_to(seq, seq->narrowest);
-	bound = cvg_id_after_import(&share, next, bound, replayed, seq->margin, leap_clock());
-	cvg_sequence_note_row(seq, id);
-	if (bound > next && replayed)
-		(void) cvg_sequence_move(seq, bound);
-	else if (bound > next)
-		(void) cvg_sequence_pass(seq, bound);
+	/* most batches of a backlog end here, which spares the search for the narrowest column */
+	if (cvg_id_leap(&seq->share, next, bound, margin, 0) > next)
+		leap(seq, bound, margin);
+
+	/* a leap for a mark that raises the margin later then counts from here too */
+	if (cvg_id_pass_drawn(cvg_gaps_read(seq), CVG_ID_NO_BOUND) < bound)
+		cvg_gaps_add(seq, (CvgIdStretch) {CVG_ID_NO_BOUND, bound, CVG_IDS_DRAWN});
 }
 
 /* ----------------------------------------------------------------
@@ -377,7 +372,6 @@ cvg_mark_arrived(TupleTableSlot *row)
 
 	if (mark == NULL)
 		return;
-	seq->margin_xid = InvalidTransactionId; /* the mark may change the cached margin */
 	if (cvg_mark_is(mark, CVG_MARK_FLOOR))
 		follow_floor(seq, mark);
 	else if (cvg_mark_is_run(mark) && is_of_earlier_incarnation(mark))

@@ -30,8 +30,17 @@ extern bool cvg_change_is_replayed(void);
  */
 extern void cvg_sequence_follow(CvgSequence *seq, int64 first, int64 bound);
 
-/* Move a sequence past the id in another node's row, or leap from there if the row is replayed. */
-extern void cvg_sequence_follow_row(CvgSequence *seq, int64 id);
+/*
+ * Is a row being applied that an earlier incarnation may have applied too?  is_ours says that its
+ * id is in our share of this sequence.
+ */
+extern bool cvg_row_is_replayed(const CvgSequence *seq, bool is_ours);
+
+/*
+ * Leap from the bound after such rows, unless the sequence is a margin past it already, and record
+ * that all values before the bound may be in use.
+ */
+extern void cvg_sequence_leap_over_rows(CvgSequence *seq, int64 bound);
 
 /*
  * Move a sequence as all its stored marks demand: to floors, and past runs of earlier incarnations.

@@ -62,6 +62,12 @@
 /* A run that a later run has passed is deleted at this age. */
 #define RUNS_KEPT_US	(7 * USECS_PER_DAY)
 
+/*
+ * An incarnation keeps no more runs than this.  One that seldom generates a value begins a run each
+ * time, if the rows of a busy node have moved its sequence far in between.
+ */
+#define RUNS_KEPT		32
+
 /* The least time between two attempts of cvg_ids_tend(). */
 #define TEND_MS			1000
 
@@ -256,11 +262,10 @@ cvg_mark_drawn(const CvgSequence *seq, CvgIdRun run)
 void
 cvg_mark_position(CvgSequence *seq, int64 first, int64 covered)
 {
-	bool		called;
-	int64		next = cvg_sequence_next(seq, &called);
+	int64		next = cvg_sequence_next(seq, NULL);
 	int64		last = next == CVG_ID_EXHAUSTED ? seq->share.high : next - seq->share.step;
 
-	if (called && last > covered)
+	if (last > covered)
 		cvg_mark_drawn(seq, (CvgIdRun) {Min(first, last), last});
 }
 
@@ -416,6 +421,7 @@ join_runs(CvgMarkChanges *changes, const CvgSequence *seq, const PendingMark *p,
 {
 	NewRun		run = {{p->first, p->last}, {CVG_ID_EXHAUSTED, CVG_ID_NO_BOUND}};
 	TimestampTz oldest = cvg_believed_time(cvg_db()) - RUNS_KEPT_US;
+	List	   *passed = NIL;
 
 	foreach_ptr(CvgIdMark, mark, marks)
 	{
@@ -437,7 +443,13 @@ join_runs(CvgMarkChanges *changes, const CvgSequence *seq, const PendingMark *p,
 			run.uncounted = mark;
 		if (joins || (old.last < p->last && mark->stamp < oldest))
 			changes->removed = lappend(changes->removed, mark);
+		else if (old.last < p->last && is_of_this_incarnation(mark))
+			passed = lappend(passed, mark);
 	}
+
+	/* marks come oldest first, and the first run is the one that may overlap a former life's */
+	if (list_length(passed) >= RUNS_KEPT)
+		changes->removed = lappend(changes->removed, lsecond(passed));
 	return run;
 }
 
@@ -745,6 +757,7 @@ catch_up(CvgSequence *seq)
 												cvg_sequence_margins(seq).least);
 	CvgSharing	sharing;
 	bool		marked = false;
+	bool		called;
 
 	if (!ConditionalLockRelationOid(seq->relid, RowExclusiveLock))
 		return false;
@@ -755,7 +768,8 @@ catch_up(CvgSequence *seq)
 		if (cvg_mark_is(mark, CVG_MARK_DRAWN) && is_of_this_incarnation(mark))
 			unmarked_until = CVG_ID_NO_BOUND;
 	}
-	if (!marked)
+	(void) cvg_sequence_next(seq, &called);
+	if (called && !marked)
 		cvg_mark_position(seq, CVG_ID_EXHAUSTED, unmarked_until);
 	if (sharing.undivided)
 	{

@@ -20,7 +20,8 @@ extern void cvg_mark_drawn(const CvgSequence *seq, CvgIdRun run);
 
 /*
  * Ask for a mark that covers the values from "first" up to the sequence's last value, if that is
- * beyond "covered".  This is for values that the server has generated without us.
+ * beyond "covered".  This is for values that the server has generated without us.  An applied row
+ * may have moved the sequence since, and the mark then covers more.
  */
 extern void cvg_mark_position(CvgSequence *seq, int64 first, int64 covered);
 

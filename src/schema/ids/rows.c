@@ -8,12 +8,12 @@
  * remote writes report each row to this file; ids.h describes the two functions.
  *
  * From a "shared" sequence, each node generates only the values of its own sequence offset ("share"
- * in names; 2 of 16 has 2, 18, 34, ...).  So each node only needs to move past the arriving ids of
- * its own offset, and the ids that other nodes generate leave its sequence alone.  But if an id is
- * far ahead of the sequence on the node where it is written, that node writes a "floor": a
- * replicated row that takes all nodes there (marks.c).  Ids outside the group's range of offsets,
- * its "window", belong to another group, and move nothing.  Ids "count up" here: those of a
- * descending sequence are negated.
+ * in names; 2 of 16 has 2, 18, 34, ...).  applied_ids.c moves it past the ids that arrive.  But a
+ * branch follows only those of its own offset, and lacks most rows.  So if an id is far ahead of
+ * the sequence on the node where it is written, that node writes a "floor": a replicated row that
+ * takes all nodes there (marks.c).  Ids outside the group's range of offsets, its "window", belong
+ * to another group, and move nothing.  Ids "count up" here: those of a descending sequence are
+ * negated.
  *
  * Every session needs the columns of each table that it writes to, so they are found without the
  * view converge_internal.drawn_sequences, which reads whole catalogs.
@@ -346,8 +346,7 @@ cvg_ids_row_arrived(Relation rel, Oid root, TupleTableSlot *old, TupleTableSlot 
 		int64		id;
 		CvgSequence *seq = sequence_of_new_id(column, old, row, &id);
 
-		if (seq != NULL && cvg_id_is_in_share(&seq->share, id) &&
-			id <= cvg_id_plausible(&seq->share, cvg_sequence_next(seq, NULL)))
-			cvg_sequence_follow_row(seq, id);
+		if (seq != NULL)
+			cvg_note_applied_id(seq, id);
 	}
 }

@@ -186,7 +186,6 @@ cvg_sequence_fill(CvgSequence *seq, int64 step, CvgOwnNumbers own)
 	seq->start = cvg_upward(down, form.seqstart);
 	seq->end = down ? form.seqmin : form.seqmax;
 	seq->reached = seq->covered = seq->stale_before = seq->drawn_ahead = CVG_ID_NO_BOUND;
-	seq->margin_xid = InvalidTransactionId;
 	if (own.number == 0)
 		return false;
 	if (!cvg_id_share_init(&seq->share, cvg_upward(down, down ? form.seqmax : form.seqmin),

@@ -39,14 +39,11 @@ typedef struct CvgSequence
 	int64		stale_before;	/* cached values before this one must not be used */
 	int64		drawn_ahead;	/* values before this one need no check against gaps.c */
 
-	/* what leaps.c has looked up for the transaction margin_xid */
-	TransactionId margin_xid;
-	int			margin;			/* how many ids a leap skips, at least */
-	int64		narrowest;		/* the result of cvg_narrowest_limit() */
-
 	/* these survive an invalidation */
 	uint32		moves;			/* cvg_sequence_moves() at this session's last nextval() */
 	bool		copying;		/* the server is generating its values for a COPY */
+	LocalTransactionId applied_in;	/* the transaction to which the next field belongs */
+	CvgAppliedIds applied;		/* the ids that it has yet to pass (applied_ids.c) */
 } CvgSequence;
 
 /* Convert a value of a sequence to one that counts up, or back: negate it if "descends" is set. */

@@ -16,6 +16,7 @@
 #include "node/compat.h"
 
 #include "access/relation.h"
+#include "access/xact.h"
 #include "catalog/partition.h"
 #include "catalog/pg_attrdef.h"
 #include "catalog/pg_constraint.h"
@@ -31,6 +32,7 @@
 #include "nodes/nodeFuncs.h"
 #include "parser/parse_type.h"
 #include "rewrite/rowsecurity.h"
+#include "schema/ids/uses.h"
 #include "schema/run/run_command.h"
 #include "schema/send/command_objects.h"
 #include "schema/turns/statement_locks.h"
@@ -515,11 +517,32 @@ plain_locks(Node *stmt)
 	}
 }
 
+/*
+ * If a relation is a sequence, append locks that stop the writers of its tables.  The lock on the
+ * sequence stops their inserts on one server.  Here it would keep the rows of other nodes from
+ * being applied (ids/applied_ids.c), for which a later command of the migration may have to wait.
+ */
+static List *
+add_sequence_users(List *locks, Oid relid)
+{
+	foreach_oid(table, get_rel_relkind(relid) == RELKIND_SEQUENCE && IsTransactionBlock() ?
+				cvg_tables_of_sequence(relid) : NIL)
+		locks = cvg_add_lock(locks, (CvgRelationLock) {table, ShareRowExclusiveLock});
+	return locks;
+}
+
 List *
 cvg_command_locks(Node *stmt)
 {
 	List	   *locks = plain_locks(stmt);
 
+	if (IsA(stmt, AlterSeqStmt))
+		locks =
+			add_sequence_users(locks,
+							   RangeVarGetRelid(((AlterSeqStmt *) stmt)->sequence, NoLock, true));
+	else if (IsA(stmt, RenameStmt) || IsA(stmt, AlterObjectSchemaStmt) || IsA(stmt, AlterTableStmt))
+		locks = locks == NIL ? NIL :
+			add_sequence_users(locks, ((CvgRelationLock *) llast(locks))->relid);
 	foreach_ptr(CvgRelationLock, lock, locks)
 	{
 		lock->has_partitions = true;

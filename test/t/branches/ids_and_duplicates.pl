@@ -13,11 +13,13 @@ my $chain = Branches->new(
 my ($office, $leeds) = ($chain->node('office'), $chain->open_branch(leeds => 7));
 my $floors = q{SELECT count(*) FROM converge.sequence_marks WHERE kind = 'floor'};
 
-$office->sql('INSERT INTO sale (shop) SELECT 8 FROM generate_series(1, 50)');
+$office->sql('INSERT INTO sale (shop) SELECT 7 + g % 2 FROM generate_series(1, 50) g');
+$chain->sync;
 is($office->sql($floors), 0, 'generated ids need no floor');
 
 # This id is behind the office's sequence.
 my @ids = map { $leeds->sql(q{SELECT nextval('sale_id_seq')}) } 1, 2;
+cmp_ok($ids[0], '<', 16, "the office's rows move no sequence of a branch");
 my $next = 2 * $ids[1] - $ids[0];
 $office->sql("INSERT INTO sale VALUES ($next, 8)");
 $chain->sync;
