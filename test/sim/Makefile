@@ -49,6 +49,8 @@ run_narrow = $(B)/sim -n $(call by_tier,60,1000) -s 1 -x 1 -f 41
 run_forgotten = $(B)/sim -n $(call by_tier,50,500) -s 1 -x 1 -f 60004 -F 60004
 run_again = $(B)/sim -n $(call by_tier,10,200) -s 1 -a 1
 run_passive = $(B)/sim -n $(call by_tier,15,300) -s 1 -p 1
+run_tenures = $(B)/sim -n $(call by_tier,20,400) -s 1 -k 1 && \
+	$(B)/sim -n $(call by_tier,30,600) -s 1 -k 1 -x 1 -f 41
 run_cut = $(B)/sim -n $(call by_tier,15,400) -s 1 -c 1
 run_fetch = $(B)/sim -n $(call by_tier,10,200) -s 1 -b 1
 run_migrate = $(B)/migrate -n $(call by_tier,500,2000)
@@ -85,7 +87,7 @@ run_sanitized = ASAN_OPTIONS=detect_leaks=0:log_path=$(B)-san/log $(B)-san/sim -
 
 SHORT_RUNS = faults narrow forgotten again cut fetch migrate tables copies key_barrier contention wall_clock \
 	census bulk_copy mended group_id id_shares id_values majority turns migrations polls batches \
-	founding fanout passive merges long_merges branches crossing moves reloads truncations leader
+	founding fanout passive tenures merges long_merges branches crossing moves reloads truncations leader
 by_tier = $(if $(filter check-short,$(MAKECMDGOALS)),$(1),$(2))
 
 check-short: $(addprefix run-,$(SHORT_RUNS))

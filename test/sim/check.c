@@ -76,6 +76,7 @@ check_new_op(Txn *t, char kind, int key, int64 stamp, int columns, const Row *ro
 		if (w.ops[key][i]->id != t->id)
 			bit_clear(&op->counts_over, i);
 	}
+	op->tenure = tenure_of(key, &op->context);
 	op->anew = kind == 'I' && cvg_rowstate_anew(row->state);
 	if (w.nops[key] == MAX_OPS)
 	{

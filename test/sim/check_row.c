@@ -8,6 +8,49 @@
 #define LATER(a, b) ((b) == NULL || cvg_dot_cmp((a)->stamp, w.ids[(a)->id].slice, \
 												(b)->stamp, w.ids[(b)->id].slice) > 0)
 
+/*
+ * The tenure of the row that these writes make.  What an insert has seen without finding a trace of
+ * it is forgotten, unless a later write has built on it.
+ */
+Tenure
+tenure_of(int key, const Bits *set)
+{
+	Bits		forgotten = {{0}};
+	Tenure		all = {0};
+
+	for (int i = 0; i < w.nops[key] && w.cfg.tenures; i++)
+	{
+		if (bit_test(set, i) && w.ops[key][i]->is_first)
+			bits_join(&forgotten, &w.ops[key][i]->context);
+	}
+	for (int i = 0; i < w.nops[key] && w.cfg.tenures; i++)
+	{
+		Tenure		one = w.ops[key][i]->tenure;
+
+		if (!bit_test(set, i) || bit_test(&forgotten, i) || one.since < all.since)
+			continue;
+		all = one.since > all.since ? one :
+			(Tenure) {one.since, Max(all.deleted, one.deleted), Max(all.left, one.left),
+					  all.saved || one.saved};
+	}
+	return all;
+}
+
+/* Those of the writes that were made to the row which holds the key now.  No others count. */
+static Bits
+of_holder(int key, const Bits *set)
+{
+	int64		since = tenure_of(key, set).since;
+	Bits		own = *set;
+
+	for (int i = 0; i < w.nops[key] && w.cfg.tenures; i++)
+	{
+		if (w.ops[key][i]->tenure.since != since)
+			bit_clear(&own, i);
+	}
+	return own;
+}
+
 /* The latest insert that began the row anew, unless another insert has seen it. */
 static Op *
 birth_anew(int key, const Bits *set)
@@ -65,8 +108,9 @@ largest_oracle(int key, const Bits *set)
 	return max;
 }
 
-bool
-oracle(int key, const Bits *set, int *values, Op **last, Op **claims)
+/* Compute the row that the writes of one tenure make; return whether it outlives their deletes. */
+static bool
+row_oracle(int key, const Bits *set, int *values, Op **last, Op **claims)
 {
 	const Op   *birth = birth_anew(key, set);
 	Op		   *write = NULL;
@@ -130,6 +174,17 @@ oracle(int key, const Bits *set, int *values, Op **last, Op **claims)
 	}
 }
 
+bool
+oracle(int key, const Bits *set, int *values, Op **last, Op **claims)
+{
+	Tenure		tenure = tenure_of(key, set);
+	Bits		own = of_holder(key, set);
+
+	/* after a change of its key, only an insert that has never known the row is left */
+	return row_oracle(key, &own, values, last, claims) &&
+		(tenure.left == 0 || (!tenure.saved && latest_birth(key, &own)->stamp > tenure.left));
+}
+
 /* The latest insert that belongs to the row. */
 static const Op *
 latest_birth(int key, const Bits *set)
@@ -151,8 +206,10 @@ latest_birth(int key, const Bits *set)
  * What deletes have seen is over for what the state keeps if the row lives by an insert that none has seen.
  */
 static Bits
-ended_in_state(int key, const Bits *set)
+ended_in_state(int key, const Bits *all)
 {
+	Bits		own = of_holder(key, all);
+	const Bits *set = &own;
 	const Op   *birth = latest_birth(key, set);
 	Bits		none = {{0}};
 	Bits		observed = {{0}};
@@ -218,7 +275,8 @@ counts_over(int key, const Bits *set)
 static bool
 ended_before(int key, const Op *op, const Op *birth)
 {
-	const Op   *ended = op->ends ? latest_birth(key, &op->context) : NULL;
+	Bits		seen = op->ends ? of_holder(key, &op->context) : op->context;
+	const Op   *ended = op->ends ? latest_birth(key, &seen) : NULL;
 
 	return ended != NULL && birth != ended && LATER(birth, ended);
 }
@@ -255,7 +313,8 @@ check_counter(Node *node, int key)
 {
 	const Row  *row = &node->mem.live[key];
 	Bits		seen = table_seen(&node->mem, key);
-	int64		expected = counter_oracle(key, &seen);
+	Bits		own = of_holder(key, &seen);
+	int64		expected = counter_oracle(key, &own);
 	int64		value = 0;
 
 	if (CELLS(key))

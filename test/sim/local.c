@@ -25,6 +25,7 @@ typedef struct Client
 	CvgSlice	state;			/* of the row to be inserted */
 	int			grave_version;
 	CvgSlice	grave_n;		/* counter of the tombstone that it is inserted over */
+	int64		vacated;		/* the delete after which it begins a tenure, or 0 */
 	CvgStamp	stamp;
 	int			amount;			/* added by the insert */
 	Row			fresh;			/* what is to be written */
@@ -76,6 +77,7 @@ typedef struct Write
 	CvgSlice	undone;			/* by that, of the counter */
 	int			amount;			/* counted in the state */
 	bool		passive;		/* an update */
+	bool		leaves;			/* a delete: the row gets another key */
 } Write;
 
 /* Units with cells, in order. */
@@ -125,6 +127,7 @@ write_state(Txn *t, int key, CvgSlice old, Write what, CvgStamp *stamp)
 	write.cells = cells;
 	write.ncells = choose_cells(t, key, old, &what, cells, bytes);
 	write.undone = what.undone;
+	write.leaves = what.leaves;
 	/* not all nodes may know yet that all can read it */
 	write.marked = what.ends || what.passive ||
 		(what.kind == 'I' && w.cfg.policy[key] == CVG_ON_DELETE_DELETE_WINS && chance(0.7));
@@ -306,6 +309,13 @@ overtake(Txn *t, int key)
 	}
 }
 
+/* Do the rows that hold a key one after the other have tenures? */
+static bool
+has_tenures(int key)
+{
+	return w.cfg.tenures && w.cfg.policy[key] == CVG_ON_DELETE_LWW;
+}
+
 /* ---- UPDATE and DELETE: the row is ours ---- */
 
 static void
@@ -361,6 +371,7 @@ do_delete(Client *c)
 	write.ends = CELLS(c->key) ? w.cfg.seed % 3 != 0 : w.cfg.counter[c->key] && chance(0.7);
 	if (write.ends)
 		write.undone = undo_counter(old.n);
+	write.leaves = has_tenures(c->key) && chance(0.3);
 	row.state = write_state(t, c->key, row.state, write, &stamp);
 	txn_note_delete(t);
 	txn_set_live(t, c->key, &none);
@@ -370,6 +381,10 @@ do_delete(Client *c)
 	txn_may_pack(t, c->key);
 	capture(t, 'D', c->key, &old, &row, stamp, 0, 0);
 	t->ops[t->nchanges - 1]->ends = write.ends;
+	t->ops[t->nchanges - 1]->tenure.deleted = stamp;
+	if (write.leaves)
+		t->ops[t->nchanges - 1]->tenure.left = stamp;
+	counters.renames += write.leaves;
 	COUNT(deletes);
 	TRACE("%s: DELETE %d -> %s", t->node->name, c->key, show_row(c->key, &row));
 }
@@ -402,6 +417,49 @@ find_tombstone(Txn *t, int key, CvgSlice *state, CvgSlice *counter)
 	return LOCKED;
 }
 
+/*
+ * See cvg_vacate().  Unless the transaction has deleted the row itself, make a tombstone that of a
+ * new tenure, and return when that begins; else return 0.
+ */
+static int64
+vacate(Txn *t, int key, CvgSlice *state, CvgSlice *counter)
+{
+	static CvgBuf out;
+	Bits		seen = txn_table_seen(t, key);
+	bool		is_kept = false;
+
+	if (!has_tenures(key) || state->len == 0)
+		return 0;
+	for (int i = 0; i < t->nchanges; i++)
+		is_kept |= t->said[i] == NULL && t->ops[i]->key == key && t->ops[i]->kind == 'D';
+
+	/* not all nodes may know yet that all can read it */
+	is_kept |= chance(0.1);
+	cvg_buf_reset(&out);
+	if ((is_kept && !cvg_rowstate_has_left(*state)) || !cvg_rowstate_vacate(*state, &out))
+		return 0;
+	*state = sim_keep(cvg_buf_slice(&out));
+	if (!MUTANT(M_TENURE_INHERITS))
+		*counter = no_bytes;
+	return tenure_of(key, &seen).deleted;
+}
+
+/* Tell the checks which row an insert belongs to.  So far that is the one which it has seen. */
+static void
+note_tenure(const Client *c, Op *insert)
+{
+	Tenure	   *tenure = &insert->tenure;
+
+	insert->is_first = !c->txn->over_grave;
+	if (insert->is_first || c->vacated > tenure->since)
+		*tenure = (Tenure) {insert->is_first ? 0 : c->vacated};
+	else if (tenure->left != 0)
+		*tenure = (Tenure) {tenure->deleted};
+	else
+		tenure->saved |= tenure->deleted != 0;
+	counters.tenures += c->vacated != 0;
+}
+
 static LockResult
 before_insert(Client *c)
 {
@@ -422,6 +480,7 @@ before_insert(Client *c)
 		return lock;
 	if (old.len > 0)
 		COUNT(over_tombstone);
+	c->vacated = vacate(t, c->key, &old, &c->grave_n);
 	t->over_grave = old.len > 0;
 	c->grave_version = old.len > 0 ? txn_tomb(t, c->key)->version : 0;
 	t->saw = txn_table_seen(t, c->key);
@@ -455,6 +514,7 @@ typedef struct Inserted
 	Row			row;
 	CvgSlice	counter;		/* of what was found */
 	bool		quarantined;	/* that is */
+	int64		vacated;		/* of a tombstone that was found */
 } Inserted;
 
 static bool
@@ -480,6 +540,7 @@ find_second(CvgLocalInsert *i, bool *known)
 	while ((lock = find_tombstone(in->client->txn, in->client->key, &i->found, &in->counter)) != LOCKED)
 		await(lock);
 	in->client->grave_version = txn_tomb(in->client->txn, in->client->key)->version;
+	in->vacated = vacate(in->client->txn, in->client->key, &i->found, &in->counter);
 	return i->found.len > 0;
 }
 
@@ -533,6 +594,8 @@ write_over(CvgLocalInsert *i, CvgSlice old)
 	if (w.cfg.counter[c->key])
 		in->row.n = add_to_counter(t, in->counter, true, c->amount);
 	t->over_grave = true;
+	if (!in->quarantined)
+		c->vacated = in->vacated;
 	t->saw = in->quarantined ? txn_seen(t, c->key) : txn_table_seen(t, c->key);
 	if (in->quarantined)
 		in->row.over = txn_quarantined(t, c->key)->writes;
@@ -564,6 +627,7 @@ after_insert(void *arg)
 	if (!KEYLESS(c->key) && cvg_inserted_settle(&in.at) != CVG_OK)
 		fail(c->key, "%s: states do not merge", t->node->name);
 	capture(t, 'I', c->key, NULL, &in.row, c->stamp, ALL_COLUMNS, c->amount);
+	note_tenure(c, t->ops[t->nchanges - 1]);
 	overtake(t, c->key);
 	COUNT(inserts);
 	TRACE("%s: INSERT %d -> %s", t->node->name, c->key, show_row(c->key, &in.row));

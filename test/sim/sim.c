@@ -8,6 +8,7 @@
  *		-c 1				logs are cut at any point
  *		-a 1				rows are said again
  *		-p 1				some updates are passive
+ *		-k 1				keys pass to other rows, and rows get other keys
  *		-b 1				a node has to fetch rows
  *		-x 1 -N NODES		narrow runs; so many nodes, each connected with all
  *		-t 1				tell the whole history of each seed
@@ -59,6 +60,7 @@ static const struct
 	{"counter-anew", ~0u, false},
 	{"ended-count", ~0u, false},
 	{"beaten-count", ~0u, false},
+	{"tenure-inherits", ~0u, false},
 	{"gap", (1u << F_PROMOTE) | (1u << F_RESTORE), true},
 	{"moved-twice", (1u << F_LEAVE) | (1u << F_RETURN), true},
 	{"moved-past", (1u << F_LEAVE) | (1u << F_RETURN), true},
@@ -577,6 +579,7 @@ config_for_mutant(Config *cfg, Mutant m, uint64 seed)
 		cfg->streams = cfg->witness = false;
 	if (m == M_NOT_FETCHED || m == M_SAME_WRITE_IGNORED)
 		let_fetch(cfg);
+	cfg->tenures = m == M_TENURE_INHERITS;
 	cfg->bare_deletes = m == M_SAME_WRITE_IGNORED;
 	cfg->saves_stamps |= m == M_SAVED_STAMP_KEPT;
 	cfg->set_back_alone |= m == M_BOOT_CUT;
@@ -646,6 +649,7 @@ main(int argc, char **argv)
 	bool		joins = false;
 	bool		again = false;
 	bool		passive = false;
+	bool		tenures = false;
 	bool		cuts = false;
 	bool		fetches = false;
 	bool		mutated = false;
@@ -679,6 +683,8 @@ main(int argc, char **argv)
 			again = atoi(argv[i + 1]) != 0;
 		else if (strcmp(argv[i], "-p") == 0)
 			passive = atoi(argv[i + 1]) != 0;
+		else if (strcmp(argv[i], "-k") == 0)
+			tenures = atoi(argv[i + 1]) != 0;
 		else if (strcmp(argv[i], "-b") == 0)
 			fetches = atoi(argv[i + 1]) != 0;
 		else if (strcmp(argv[i], "-N") == 0)
@@ -701,6 +707,7 @@ main(int argc, char **argv)
 		cfg.mutant = mutated ? mutant : M_NONE;
 		cfg.faults = (cfg.faults & only) | more;
 		cfg.passive = passive;
+		cfg.tenures |= tenures;
 		if (narrow)
 			make_narrow(&cfg);
 		if (joins)

@@ -109,6 +109,7 @@ typedef enum Mutant
 	M_COUNTER_ANEW,				/* an insert ignores the counter of the deleted row */
 	M_ENDED_COUNT,				/* what a delete had seen counts in a row that is inserted without knowing of it */
 	M_BEATEN_COUNT,				/* a beaten write counts in the row that was inserted anew */
+	M_TENURE_INHERITS,			/* a new tenure continues the counter of the deleted row */
 	M_GAP,						/* a former self's last entry is its progress */
 	M_MOVED_TWICE,				/* moved entries are applied where they were applied before */
 	M_MOVED_PAST,				/* nobody is told that they were moved */
@@ -174,6 +175,15 @@ typedef enum Twin
 	TWIN_NONE, TWIN_FORMER, TWIN_GHOST
 } Twin;
 
+/* Which of the rows that have held a key a write belongs to, and what has become of that row. */
+typedef struct Tenure
+{
+	int64		since;			/* the delete after which it was inserted, or 0 */
+	int64		deleted;		/* its own latest delete */
+	int64		left;			/* the latest that has given it another key */
+	bool		saved;			/* it was deleted and inserted again as the same row */
+} Tenure;
+
 /* One write to one key, as the checks see it. */
 typedef struct Op
 {
@@ -191,6 +201,8 @@ typedef struct Op
 	int			ahead[NCOLS];	/* of those that waited for this value */
 	bool		passive;		/* this update keeps no row alive */
 	bool		anew;			/* only what has seen this insert belongs to the row */
+	bool		is_first;		/* this insert has found nothing of its key */
+	Tenure		tenure;			/* of the row, after this write */
 	bool		ends;			/* what this delete has seen does not, once another row has begun */
 	Bits		values_over;	/* what did not before this delete, */
 	Bits		counts_over;	/* or before this was counted: check_row.c */
@@ -656,6 +668,7 @@ typedef struct Config
 	bool		cuts;			/* logs are cut at any point */
 	bool		again;			/* rows are said again */
 	bool		passive;		/* some updates are passive */
+	bool		tenures;		/* inserts begin tenures, and some deletes change the key */
 	bool		saves_stamps;	/* the postmaster survives half of the crashes */
 	bool		set_back_alone; /* after a snapshot is put back, a node writes and crashes unheard */
 	int			max_units;		/* entries in a response */
@@ -765,7 +778,7 @@ extern bool tracing;
 	X(restores) X(snapshots) X(promotions) X(clones) X(joins) X(caught_up) X(forgotten_members) X(returns) X(turned_away) \
 	X(renewals) X(taken_back) X(moved_entries) X(moved_known) X(claims) X(log_cuts) X(cut_refused) X(history_differs) \
 	X(gaps_copied) X(confused_rows) X(split_by_forks) X(lacks_told) X(reports_old) X(partial_reports) X(quorums) \
-	X(quarantine) X(overtakes) X(passive_updates) X(over_quarantined) X(displaced) X(released) X(settled) X(rechecks) X(recollected) X(sweeps) X(refused) X(decided) \
+	X(quarantine) X(overtakes) X(passive_updates) X(tenures) X(renames) X(over_quarantined) X(displaced) X(released) X(settled) X(rechecks) X(recollected) X(sweeps) X(refused) X(decided) \
 	X(copies_refused) X(copies_accepted) X(witnesses) X(reached_all) \
 	X(questions) X(answers) X(sessions_moved) X(checks) X(compared) X(undecided) X(said_again) \
 	X(stream_restarts) X(stale_answers) X(piled_up) X(windows_full) X(pieces) X(parts_resumed) \
@@ -1102,6 +1115,7 @@ extern void check_reports_count(Node *node);
 extern void check_record(Node *node, const Record *r);
 extern bool check_has_stable(const Node *node, const Node *other, int key);
 extern void check_row(Node *node, int key);
+extern Tenure tenure_of(int key, const Bits *set);
 extern Bits values_over(int key, const Bits *set);
 extern Bits counts_over(int key, const Bits *set);
 extern void check_durable_row(Node *node, int key);

@@ -1,6 +1,6 @@
 # As insert_after_delete, of columns that merge: whatever the order of the
-# stamps, the row begins anew, what the delete saw is gone, and what can only
-# grow goes on from there.
+# stamps, the row begins anew, and what the delete saw is gone, even from a
+# value that can only grow.
 
 setup
 {

@@ -994,6 +994,97 @@ test_sole(int cases)
 	}
 }
 
+/* Return a state after one random step of one of three replicas, which may do nothing. */
+static CvgSlice
+tenure_step(CvgSlice state, CvgStamp stamp)
+{
+	CvgLocalWrite write = {"UDD"[unit_below(3)], .units = &units[unit_below(2)]};
+	CvgBuf		buf = cvg_new_buf();
+
+	if (!cvg_rowstate_alive(state, CVG_ON_DELETE_LWW))
+	{
+		write.op = CVG_OP_INSERT;
+		if (unit_below(3) > 0 && cvg_rowstate_vacate(state, &buf))
+		{
+			state = gen_take(&buf);
+			cvg_buf_init(&buf);
+		}
+	}
+	write.nunits = write.op == CVG_OP_UPDATE;
+	write.marked = write.op != CVG_OP_UPDATE && unit_below(8) == 0;
+	write.leaves = write.op == CVG_OP_DELETE && unit_below(3) == 0;
+	if (write.op != CVG_OP_UPDATE)
+		(void) sole_agrees(write.op == CVG_OP_INSERT, state, stamp);
+	CHECK(cvg_rowstate_write_at(&write, state, ids[unit_below(5) / 2], stamp, &buf) == CVG_OK,
+		  "written");
+	state = gen_take(&buf);
+	CHECK(cvg_rowstate_alive(state, CVG_ON_DELETE_LWW) == (write.op != CVG_OP_DELETE),
+		  "a writer sees its own write");
+	return state;
+}
+
+/* Return the merge of two states, which must be valid. */
+static CvgSlice
+join(CvgSlice a, CvgSlice b)
+{
+	CvgBuf		buf = cvg_new_buf();
+
+	CHECK(cvg_rowstate_merge(a, b, &buf) == CVG_OK &&
+		  (buf.len == 0 || cvg_rowstate_validate(cvg_buf_slice(&buf), NULL) == CVG_OK), "merged");
+	return gen_take(&buf);
+}
+
+/* States with tenures, and of rows that have left, are a lattice too. */
+static void
+test_tenure_laws(int cases)
+{
+	for (int i = 0; i < cases; i++)
+	{
+		CvgSlice	s[3] = {{0}};
+
+		for (CvgStamp stamp = 1; stamp < 16; stamp++)
+		{
+			int			at = unit_below(3);
+
+			s[at] = unit_below(4) == 0 ? join(s[at], s[unit_below(3)]) : tenure_step(s[at], stamp);
+		}
+		CHECK(cvg_slice_eq(join(s[0], s[0]), s[0]), "idempotent");
+		CHECK(cvg_slice_eq(join(s[0], s[1]), join(s[1], s[0])), "commutative");
+		CHECK(cvg_slice_eq(join(join(s[0], s[1]), s[2]), join(s[0], join(s[1], s[2]))),
+			  "associative");
+		gen_reset();
+	}
+}
+
+/* The bytes of version 2, and what a late update makes of them. */
+static void
+test_tenure_format(void)
+{
+	CvgSlice	a = cvg_slice_cstring("a");
+	CvgSlice	row = written(cvg_slice(NULL, 0), 'I', a, 5, 0);
+	CvgSlice	late = written(row, 'U', cvg_slice_cstring("b"), 20, 1);
+	CvgBuf		buf = cvg_new_buf();
+	CvgSlice	next;
+
+	CHECK(!cvg_rowstate_vacate(row, &buf) && buf.len == 0, "a live row keeps its key");
+	CHECK(cvg_rowstate_vacate(written(row, 'D', a, 7, 0), &buf), "a deleted one does not");
+	next = written(gen_take(&buf), 'I', a, 9, 0);
+	CHECK(bytes_are(next, "\x41\0\0\x09\1a" "\1\0" "\1\1\2" "\1\1\4" "\1\1\2" "\0\0", 19), "tenure");
+	CHECK(prints(join(next, late), "{a:9,b:20} birth a:9 w {a:9} d {a:7} o {a:5} e {a:7} tenure 7"),
+		  "only the clock has the late update");
+	cvg_buf_init(&buf);
+	CHECK(cvg_rowstate_write_at(&(CvgLocalWrite) {CVG_OP_DELETE, .leaves = true}, row, a, 7,
+								&buf) == CVG_OK, "a row leaves");
+	next = gen_take(&buf);
+	CHECK(bytes_are(next, "\x41\0\4\5\1a" "\1\1\2" "\1\0" "\1\1\2" "\0" "\0\1", 17), "left");
+	CHECK(!cvg_rowstate_alive(join(next, late), CVG_ON_DELETE_LWW), "and stays away");
+	CHECK(status_of("\x41\0\4\5\1a" "\1\1\2" "\1\0" "\1\1\2" "\0" "\0\0", 17) ==
+		  CVG_E_NOT_CANONICAL, "version 2 without a need");
+	CHECK(status_of("\x41\0\4\5\1a" "\1\1\2" "\1\0" "\1\1\2" "\0" "\1\0", 17) == CVG_E_LIMIT,
+		  "a tenure that no insert has observed");
+	gen_reset();
+}
+
 int
 main(void)
 {
@@ -1009,6 +1100,8 @@ main(void)
 	test_damage(cases / 500);
 	test_noise(cases);
 	test_sole(cases);
+	test_tenure_format();
+	test_tenure_laws(cases / 10);
 	test_small_worlds(cases >= 100000 ? 4 : 3);
 	test_random(cases);
 	return unit_done();

@@ -4,9 +4,10 @@
  *	  The choices for the writes and the children that a move of a row has left behind.
  *
  * A loss of the kind "moved", or the tombstone of the old key, has the row's tag.  Only an office
- * has all rows, so only there do we look for the row that has this tag now.  Most moves change only
- * the split column, so we first look among the rows that have the rest of the old key.  But that
- * may read the table each time, so many rows are all found in one scan.
+ * has all rows, so only there do we look for the row that has this tag now.  Most moves in a split
+ * table change only the split column, so we first look among the rows that have the rest of the old
+ * key.  But that may read the table each time, so many rows are all found in one scan, and so are
+ * those of any other table.
  *
  *-------------------------------------------------------------------------
  */
@@ -80,7 +81,7 @@ cvg_tag_of_moved(const CvgRowTexts *row, CvgSlice state)
 				cvg_stored_lineage(state, &lineage) ?
 			cvg_move_tag_text(&lineage.tag, palloc(CVG_MOVE_TAG_TEXT)) :
 			NULL;
-	if (cvg_table_access(row->relid).split_column == 0)
+	if (!cvg_has_move_losses(row->relid))
 		return NULL;
 	json = cvg_row_jsonb(row, NULL);
 	return json != (Datum) 0 ? cvg_recorded_move(row->relid, cvg_json_text(json)) : NULL;
@@ -139,7 +140,7 @@ find_many(Oid relid, List *tags)
 	SPITupleTable *result;
 	uint64		n;
 
-	if (list_length(tags) <= MAX_ROWS)
+	if (list_length(tags) <= (cvg_table_access(relid).split_column != 0 ? MAX_ROWS : 1))
 		return NULL;
 	found = CVG_HASH_CREATE("pg_converge moved rows", CvgMoveTag, Tagged, CurrentMemoryContext);
 	n = cvg_sql(psprintf("SELECT * FROM (SELECT COALESCE(c.*),"
@@ -189,8 +190,9 @@ static void
 offer_to_look(CvgOffer *offer)
 {
 	cvg_offer(offer, (CvgChoice) {
-		NULL, "office",
-		"Rows have moved to other keys. At an office, this query lists the choices for them:",
+		NULL, cvg_branches() != NIL ? "office" : "look",
+		psprintf("Rows have moved to other keys. %s query lists the choices for them:",
+				 cvg_branches() != NIL ? "At an office, this" : "This"),
 		query_of_choices(offer)
 	});
 }
@@ -490,6 +492,18 @@ missing_parents(const CvgOrphanKey *key, const CvgForeignKey *foreign_key, int l
 	return parents;
 }
 
+/* Can a move of their parent leave the rows behind that refer to it by a foreign key? */
+static bool
+may_be_left_behind(const CvgForeignKey *foreign_key)
+{
+	Bitmapset  *key = cvg_identifying_columns(foreign_key->parent);
+	bool		may = cvg_table_access(foreign_key->parent).split_column != 0;
+
+	foreach_ptr(CvgKeyPair, pair, foreign_key->pairs)
+		may |= bms_is_member(pair->referred, key);
+	return may;
+}
+
 List *
 cvg_offer_to_follow(CvgOffer *offer, const CvgOrphanKey *key)
 {
@@ -501,11 +515,13 @@ cvg_offer_to_follow(CvgOffer *offer, const CvgOrphanKey *key)
 	HTAB	   *found;
 	Relation	relation;
 
-	if (cvg_table_access(relid).split_column == 0 || !cvg_registration_find(relid, NULL) ||
-		(offer->is_brief && !cvg_orphan_key_is_small(key)))
+	if (!cvg_registration_find(relid, NULL) || (offer->is_brief && !cvg_orphan_key_is_small(key)))
 		return NIL;
 	foreach_ptr(CvgForeignKey, candidate, cvg_foreign_keys_to(relid))
-		foreign_key = candidate->id == key->id ? candidate : foreign_key;
+	{
+		if (candidate->id == key->id && may_be_left_behind(candidate))
+			foreign_key = candidate;
+	}
 	relation = table_open(relid, AccessShareLock);
 	foreach_ptr(CvgRowTexts, old, foreign_key == NULL ? NIL :
 				missing_parents(key, foreign_key, offer->is_brief ? MAX_ROWS : PG_INT32_MAX))

@@ -141,8 +141,8 @@ find_row(const CvgMend *mend, Relation relation, Jsonb *key)
 				 errmsg("cannot restore row %s of table \"%s\" because it has moved",
 						cvg_json_text(JsonbPGetDatum(key)), RelationGetRelationName(relation)),
 				 errdetail("The row has got another key, and would then exist twice."),
-				 errhint("At an office, converge.choices() finds the row, and prints the "
-						 "statements that repeat a lost write there.")));
+				 errhint("Use converge.choices() to find the row, and the statements that repeat a "
+						 "lost write there. In a chain, call it at an office.")));
 	return deleted != NULL ? (AbsentRow) {deleted, .means_row = "false"} : found;
 }
 

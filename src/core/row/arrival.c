@@ -289,6 +289,10 @@ is_applied_already(const CvgArrival *a)
 	if (a->dot != 0 && !a->is_insert)
 		return cvg_rowstate_latest(a->found.state, a->origin) >= a->dot;
 	order = cvg_rowstate_compare(a->change, a->found.state);
+
+	/* if we had lost the row and inserted its key again, equal clocks may be those of two rows */
+	if (order == CVG_EQUAL && cvg_rowstate_tenure(a->change) > cvg_rowstate_tenure(a->found.state))
+		return false;
 	return (order == CVG_EQUAL || order == CVG_BEFORE) &&
 		(!cvg_rowstate_has_cells(a->found.state) ||
 		 !cvg_row_facts_may_differ(a->found.state, a->change));

@@ -3,8 +3,8 @@
  * move_marks.h
  *	  The marks by which the two halves of a move are known in row states.
  *
- * A row of a split table (core/log/subset.h) *moves* when its key changes, as when the office books
- * a sale to another shop.  That is a delete and an insert, and a branch may get only one of them.
+ * A row *moves* when its key changes, as when the office books a sale to another shop.  That is a
+ * delete and an insert, and of a split table (core/log/subset.h) a branch may get only one of them.
  * So both get the row's *tag*, a hash of its first key and birth, from which neither branch learns
  * the other's key.  The rows and tombstones with one tag are the *versions* of one row.  A row that
  * has never moved stores no tag, but it has one all the same.

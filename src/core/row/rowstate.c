@@ -13,6 +13,9 @@
  * joined as above, so the whole is still a lattice (the lexicographic product).  A clock covers a write made after
  * such a birth only if the state has that birth or a later one, so clocks can be trusted within it.
  *
+ * Tenures come before that in the same way.  But the earlier one loses w, d, o and e too, so they
+ * are compared before any clock is joined.
+ *
  * Whether a row is alive is computed from the merged clocks.  Deciding it by comparing two row clocks would not be
  * associative: think of two deletes that together saw every write, or a re-insert that saw one of two deletes.
  *
@@ -47,6 +50,25 @@ renumber(CvgRowParts *side)
 		side->ended[i].dot.replica = side->replicas[side->ended[i].dot.replica].to;
 		side->ended[i].birth.replica = side->replicas[side->ended[i].birth.replica].to;
 	}
+}
+
+/*
+ * Give "out" the later tenure.  If the two differ, leave the earlier side only its row clock, and
+ * return which is the later one.  No row at all is on a par with any.
+ */
+static CvgOrder
+choose_tenure(CvgRowParts *a, CvgRowParts *b, CvgRowParts *out)
+{
+	CvgRowParts *earlier = a->tenure < b->tenure ? a : b;
+
+	out->tenure = Max(a->tenure, b->tenure);
+	if (likely(a->tenure == b->tenure) || earlier->nreplicas == 0)
+		return CVG_EQUAL;
+	for (CvgRowReplica *r = earlier->replicas; r < earlier->replicas + earlier->nreplicas; r++)
+		r->w = r->d = r->o = r->e = 0;
+	earlier->anew = earlier->ends = false;
+	earlier->left = 0;
+	return earlier == b ? CVG_AFTER : CVG_BEFORE;
 }
 
 /* Join all clocks into out.  From then on, the dots of both sides refer to the replicas of out. */
@@ -87,18 +109,27 @@ join_clocks(CvgRowParts *a, CvgRowParts *b, CvgRowParts *out)
 	}
 	out->deleted = a->deleted || b->deleted;
 	out->ends = a->ends || b->ends;
+	out->left = Max(a->left, b->left);
 	renumber(a);
 	renumber(b);
 	return cvg_order_of(a_more, b_more);
 }
 
-/* If the births of rows inserted anew differ, empty the earlier side: only its clocks count. */
+/*
+ * If the tenures differ, or the births of rows inserted anew, empty the earlier side: only its
+ * clocks count.  "tenures" is the result of choose_tenure().
+ */
 static CvgOrder
-choose_birth(CvgRowParts *a, CvgRowParts *b, CvgRowParts *out)
+choose_birth(CvgRowParts *a, CvgRowParts *b, CvgRowParts *out, CvgOrder tenures)
 {
 	int			c;
 
 	out->anew = a->anew || b->anew;
+	if (tenures != CVG_EQUAL)
+	{
+		cvg_row_free(tenures == CVG_AFTER ? b : a);
+		return tenures;
+	}
 	if (!out->anew || a->nreplicas == 0 || b->nreplicas == 0)
 		return CVG_EQUAL;
 	c = a->anew != b->anew ? (a->anew ? 1 : -1) : cvg_row_dot_cmp(a->birth, b->birth);
@@ -327,8 +358,9 @@ cvg_rowstate_merge_cells(CvgSlice a, CvgSlice b, CvgRowMerge *merge, CvgBuf *out
 	cvg_row_init(&merged);
 	cells = pa.ncells > 0 || pb.ncells > 0;
 	merge->too_many = false;
+	merge->births = choose_tenure(&pa, &pb, &merged);
 	merge->order = join_clocks(&pa, &pb, &merged);
-	merge->births = choose_birth(&pa, &pb, &merged);
+	merge->births = choose_birth(&pa, &pb, &merged, merge->births);
 	join_units(&pa, &pb, &merged);
 	join_ended(&pa, &pb, &merged, merge);
 	for (int k = 0, i = 0, j = 0; k < merge->nunits; k++)

@@ -30,6 +30,16 @@
  * two such births the later one wins outright.  So a merge first chooses between births, which are totally
  * ordered with "none" first, and then joins what belongs to that birth.  Clocks are always joined.
  *
+ * Under the policy lww, the rows that hold a key one after the other are told apart by their
+ * *tenure*: the stamp of the last delete in the tombstone that the row was inserted over, or 0.  Of
+ * two tenures the later one wins outright, before births are compared.  Only the row clock of the
+ * other is kept, so its writes look passive, and neither keep the row alive nor delete it.  Inserts
+ * over one tombstone have one tenure, and are merged.  An insert keeps the tombstone's tenure
+ * unless that was *vacated* first, so a transaction can delete a row and insert it again.
+ *
+ * A state also has the stamp of the latest delete by which its row has *left* for another key.  No
+ * update outlives that.  Only a later insert does that is not a row being inserted again.
+ *
  * The canonical bytes are described in rowstate_codec.c.  After Shapiro et al. 2011 (state-based CRDTs,
  * section 2) and Bieniusa et al. 2012 (observed remove without tombstones).
  *
@@ -82,6 +92,7 @@ typedef struct CvgLocalWrite
 	const CvgCellWrite *cells;	/* not of a delete */
 	int			ncells;
 	CvgSlice	undone;			/* of a marked delete */
+	bool		leaves;			/* a delete gives the row another key; 2.0.0 cannot read that */
 } CvgLocalWrite;
 
 /*
@@ -90,6 +101,19 @@ typedef struct CvgLocalWrite
  */
 extern CvgStatus cvg_rowstate_write_at(const CvgLocalWrite *write, CvgSlice old, CvgSlice replica,
 									   CvgStamp stamp, CvgBuf *out);
+
+/*
+ * Append what an insert has to be written over to begin a new tenure: a tombstone's state with only
+ * its clocks.  The new row must not continue the tombstone's values either.  Returns false, with
+ * nothing appended, if the row is alive under lww.  2.0.0 cannot read the result.
+ */
+extern bool cvg_rowstate_vacate(CvgSlice tombstone, CvgBuf *out);
+
+/* Return the tenure of a state, which may be empty. */
+extern CvgStamp cvg_rowstate_tenure(CvgSlice state);
+
+/* Has the row of this tenure left for another key?  Then any insert begins a new one. */
+extern bool cvg_rowstate_has_left(CvgSlice state);
 
 /* Shorthand for an insert without cells. */
 extern CvgStatus cvg_rowstate_insert(CvgSlice old, CvgSlice replica, CvgStamp stamp, bool anew, CvgBuf *out);
@@ -150,7 +174,7 @@ extern CvgOrder cvg_rowstate_compare(CvgSlice a, CvgSlice b);
 extern bool cvg_rowstate_alive(CvgSlice state, CvgOnDelete policy);
 extern bool cvg_rowstate_ever_deleted(CvgSlice state);
 
-/* Does a merged state have only the clocks of one of its sides, because the row was inserted anew? */
+/* Has a merged state only the clocks of one side, for a later tenure or a row inserted anew? */
 extern bool cvg_rowstate_cancels(CvgSlice merged, CvgSlice side);
 
 /*

@@ -41,7 +41,12 @@
  *
  * PASSIVE: the latest write of some replica is a passive update.  Written since 0.9.0.
  *
- * All flag bits are taken, so a further part needs version 2.
+ * Version 2 is that of a state with a tenure, or whose row has left, and of no other.  It is
+ * DELETED, and has two more numbers after clock e: varint (the largest stamp of e - tenure) |
+ * varint (0, or 1 + the largest stamp of d - left).  Both are nearly always 0 or 1, so the states
+ * of a reloaded table still pack well.  Written since 2.1.0.
+ *
+ * All flag bits are taken, so a further part needs version 3.
  *
  * An empty slice is not a state; rowstate.c lets it stand for "no row".
  *
@@ -198,7 +203,8 @@ get_head(CvgReader *r, CvgRowParts *parts)
 	int			nunits;
 	size_t		start;
 
-	if (head >> ROW_VERSION_SHIFT != CVG_ROWSTATE_VERSION)
+	if (head >> ROW_VERSION_SHIFT != CVG_ROWSTATE_VERSION &&
+		!(cvg_row_has_tenure(head) && (head & ROW_FLAG_DELETED) != 0))
 		cvg_reader_fail(r, CVG_E_VERSION);
 	get_shape(r, &nreplicas, &nunits);
 	parts->deleted = (head & ROW_FLAG_DELETED) != 0;
@@ -255,6 +261,25 @@ get_clocks(CvgReader *r, CvgRowParts *parts)
 	cvg_reader_fail_if(r, get_clock(r, parts, offsetof(CvgRowReplica, d)) == 0, CVG_E_NOT_CANONICAL);
 	get_clock(r, parts, offsetof(CvgRowReplica, o));
 	get_clock(r, parts, offsetof(CvgRowReplica, e));
+}
+
+/* Read the two numbers of version 2. */
+static pg_attribute_always_inline void
+get_tenure(CvgReader *r, CvgRowParts *parts)
+{
+	CvgStamp	observed = 0;
+	CvgStamp	deleted = 0;
+	CvgStamp	below;
+
+	for (int i = 0; i < parts->nreplicas; i++)
+	{
+		observed = Max(observed, parts->replicas[i].e);
+		deleted = Max(deleted, parts->replicas[i].d);
+	}
+	parts->tenure = observed - (CvgStamp) cvg_get_varint_max(r, observed);
+	below = (CvgStamp) cvg_get_varint_max(r, deleted);
+	parts->left = below == 0 ? 0 : deleted - (below - 1);
+	cvg_reader_fail_if(r, parts->tenure == 0 && parts->left == 0, CVG_E_NOT_CANONICAL);
 }
 
 static void
@@ -359,6 +384,8 @@ cvg_row_parse(CvgSlice bytes, CvgRowParts *parts, CvgError *err)
 	if (cvg_reader_ok(&r) && (bytes.data[0] & (ROW_FLAG_DELETED | ROW_FLAG_PASSIVE)) != 0)
 	{
 		get_clocks(&r, parts);
+		if (cvg_row_has_tenure(bytes.data[0]) && cvg_reader_ok(&r))
+			get_tenure(&r, parts);
 		if (cvg_reader_ok(&r) &&
 			(!parts_consistent(parts) || cvg_row_has_passive(parts) != ((bytes.data[0] & ROW_FLAG_PASSIVE) != 0)))
 			cvg_reader_fail(&r, CVG_E_MALFORMED);
@@ -463,19 +490,33 @@ store_clock(uint8 *p, const CvgRowParts *parts, int nreplicas, size_t field)
 	return p;
 }
 
+/* Store the two numbers of version 2 at p, and return the byte after them. */
+static uint8 *
+store_tenure(uint8 *p, const CvgRowParts *parts)
+{
+	CvgStamp	observed = cvg_row_max_dot(parts, offsetof(CvgRowReplica, e)).stamp;
+	CvgStamp	deleted = cvg_row_max_dot(parts, offsetof(CvgRowReplica, d)).stamp;
+
+	Assert(parts->tenure <= observed && parts->left <= deleted);
+	p = cvg_store_varint(p, (uint64) (observed - parts->tenure));
+	return cvg_store_varint(p, parts->left == 0 ? 0 : (uint64) (deleted - parts->left) + 1);
+}
+
 /* All but the ends and the cells.  n is the number of replicas. */
 static pg_attribute_always_inline void
 put_head(const CvgRowParts *parts, int n, CvgBuf *out)
 {
 	size_t		room = ROW_MAX_FIXED_BYTES + parts->nunits * (ROW_MAX_DOT_BYTES + sizeof(uint32));
 	bool		passive = cvg_row_has_passive(parts);
+	bool		has_tenure = (parts->tenure | parts->left) != 0;
 	uint8	   *p;
 
 	for (int i = 0; i < n; i++)
 		room += ROW_MAX_REPLICA_BYTES + parts->replicas[i].id.len;
 	cvg_buf_reserve(out, room);
 	p = out->data + out->len;
-	*p++ = ROW_HEAD | (parts->deleted ? ROW_FLAG_DELETED : 0) | (parts->anew ? ROW_FLAG_ANEW : 0) |
+	*p++ = (has_tenure ? ROW_HEAD_TENURE : ROW_HEAD) |
+		(parts->deleted ? ROW_FLAG_DELETED : 0) | (parts->anew ? ROW_FLAG_ANEW : 0) |
 		(parts->ends ? ROW_FLAG_ENDS : 0) | (parts->ncells > 0 ? ROW_FLAG_CELLS : 0) |
 		(passive ? ROW_FLAG_PASSIVE : 0);
 	p = cvg_store_varint(p, (uint64) parts->nunits * 8 + Min(n - 1, SHAPE_REPLICAS));
@@ -499,6 +540,8 @@ put_head(const CvgRowParts *parts, int n, CvgBuf *out)
 		p = store_clock(p, parts, n, offsetof(CvgRowReplica, d));
 		p = store_clock(p, parts, n, offsetof(CvgRowReplica, o));
 		p = store_clock(p, parts, n, offsetof(CvgRowReplica, e));
+		if (has_tenure)
+			p = store_tenure(p, parts);
 	}
 	out->len = p - out->data;
 }

@@ -14,7 +14,7 @@
  *
  * A delete may *end* a row: a concurrent insert of the key then begins another row, which inherits
  * nothing that the delete saw.  A deleted row may be inserted *anew*: all writes that have not seen
- * that insert are then lost.
+ * that insert are then lost.  So are all writes of an earlier *tenure*.
  *
  *-------------------------------------------------------------------------
  */
@@ -83,6 +83,8 @@ typedef struct CvgRowParts
 	int			max_replicas;
 	int			max_units;
 	CvgRowDot	birth;
+	CvgStamp	tenure;			/* the delete after which the row has got the key, or 0 */
+	CvgStamp	left;			/* the latest delete that has given it another key, or 0 */
 	CvgRowReplica *replicas;	/* by ascending id; the inline array, or palloc'ed */
 	CvgRowUnit *units;			/* by ascending id; the inline array, or palloc'ed */
 	CvgRowReplica inline_replicas[CVG_ROW_INLINE_REPLICAS];
@@ -176,11 +178,19 @@ cvg_row_dot_cmp(CvgRowDot a, CvgRowDot b)
 /* The first byte of a state has the version in its high bits, and flags in its low bits. */
 #define ROW_VERSION_SHIFT	5
 #define ROW_HEAD			(CVG_ROWSTATE_VERSION << ROW_VERSION_SHIFT)
+#define ROW_HEAD_TENURE		(2 << ROW_VERSION_SHIFT)
 #define ROW_FLAG_DELETED	0x01
 #define ROW_FLAG_CELLS		0x02
 #define ROW_FLAG_ANEW		0x04
 #define ROW_FLAG_ENDS		0x08
 #define ROW_FLAG_PASSIVE	0x10
+
+/* Has a state with this first byte version 2, because it has a tenure or its row has left? */
+static inline bool
+cvg_row_has_tenure(uint8 head)
+{
+	return head >> ROW_VERSION_SHIFT == ROW_HEAD_TENURE >> ROW_VERSION_SHIFT;
+}
 
 /* Is the latest write of any replica a passive update? */
 static inline bool
@@ -199,10 +209,10 @@ cvg_row_has_passive(const CvgRowParts *parts)
 #define ROW_MAX_REPLICA_BYTES	(1 + CVG_MAX_VARINT_SIZE + 4 * ROW_MAX_DOT_BYTES)
 
 /*
- * The largest encoded size of the flags, the counts of replicas and units, the birth, and the
- * lengths of four clocks.
+ * The largest encoded size of the flags, the counts of replicas and units, the birth, the
+ * lengths of four clocks, and the two numbers of version 2.
  */
-#define ROW_MAX_FIXED_BYTES		(1 + 2 * 3 + ROW_MAX_DOT_BYTES + 4 * 3)
+#define ROW_MAX_FIXED_BYTES		(1 + 2 * 3 + ROW_MAX_DOT_BYTES + 4 * 3 + 2 * CVG_MAX_VARINT_SIZE)
 
 /* Parse and check a state.  On failure the parts are empty, and there is nothing to free. */
 extern CvgStatus cvg_row_parse(CvgSlice bytes, CvgRowParts *parts, CvgError *err);
@@ -231,5 +241,8 @@ extern void cvg_row_encode(const CvgRowParts *parts, CvgBuf *out);
  */
 extern bool cvg_row_write_sole(bool insert, CvgSlice old, CvgSlice replica, CvgStamp stamp,
 							   CvgBuf *out);
+
+/* Likewise for cvg_rowstate_vacate(), if it would return true. */
+extern bool cvg_row_vacate_sole(CvgSlice tombstone, CvgBuf *out);
 
 #endif							/* CVG_CORE_ROW_ROWSTATE_PARTS_H */

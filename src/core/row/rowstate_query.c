@@ -11,6 +11,18 @@
 #include "core/row/rowcell.h"
 #include "core/row/share_stamps.h"
 
+/*
+ * Is a row gone because it has left for another key?  A later birth is another row's, unless an
+ * insert of this tenure has followed a delete: that is how some programs update a row.
+ */
+static bool
+is_elsewhere(const CvgRowParts *parts)
+{
+	return parts->left != 0 &&
+		(parts->birth.stamp <= parts->left ||
+		 cvg_row_max_dot(parts, offsetof(CvgRowReplica, e)).stamp > parts->tenure);
+}
+
 /* Is a row alive that has been both written and deleted? */
 static bool
 outlives_deletes(const CvgRowParts *parts, CvgOnDelete policy)
@@ -22,6 +34,7 @@ outlives_deletes(const CvgRowParts *parts, CvgOnDelete policy)
 		case CVG_ON_DELETE_LWW:
 			alive = cvg_row_dot_cmp(cvg_row_max_dot(parts, offsetof(CvgRowReplica, w)),
 									cvg_row_max_dot(parts, offsetof(CvgRowReplica, d))) > 0;
+			alive &= !is_elsewhere(parts);
 			break;
 		case CVG_ON_DELETE_UPDATE_WINS:
 			for (int i = 0; i < parts->nreplicas; i++)
@@ -51,9 +64,41 @@ cvg_rowstate_alive(CvgSlice state, CvgOnDelete policy)
 	return alive;
 }
 
+CvgStamp
+cvg_rowstate_tenure(CvgSlice state)
+{
+	CvgRowParts parts;
+	CvgStamp	tenure;
+
+	if (state.len == 0 || !cvg_row_has_tenure(state.data[0]))
+		return 0;
+	(void) cvg_row_load(state, &parts);
+	tenure = parts.tenure;
+	cvg_row_free(&parts);
+	return tenure;
+}
+
+bool
+cvg_rowstate_has_left(CvgSlice state)
+{
+	CvgRowParts parts;
+	bool		has_left;
+
+	/* without ends and cells, that is in the last byte */
+	if (state.len == 0 || !cvg_row_has_tenure(state.data[0]) ||
+		(!(state.data[0] & (ROW_FLAG_ENDS | ROW_FLAG_CELLS)) && state.data[state.len - 1] == 0))
+		return false;
+	(void) cvg_row_load(state, &parts);
+	has_left = parts.left != 0;
+	cvg_row_free(&parts);
+	return has_left;
+}
+
 bool
 cvg_rowstate_cancels(CvgSlice merged, CvgSlice side)
 {
+	if (side.len > 0 && cvg_rowstate_tenure(side) < cvg_rowstate_tenure(merged))
+		return true;
 	return merged.len > 0 && side.len > 0 && (merged.data[0] & ROW_FLAG_ANEW) != 0 &&
 		cvg_dots_cmp(cvg_rowstate_birth(merged), cvg_rowstate_birth(side)) != 0;
 }
@@ -75,7 +120,10 @@ cvg_rowstate_alive_until(CvgSlice state, CvgOnDelete policy, CvgDot last)
 		if (r->w > last.stamp && cvg_slice_eq(r->id, last.replica))
 			r->w = keeps_birth ? birth.stamp : 0;
 		if (r->d > last.stamp && cvg_slice_eq(r->id, last.replica))
+		{
+			parts.left = parts.left == r->d ? 0 : parts.left;
 			r->d = 0;
+		}
 		written |= r->w != 0;
 		deleted |= r->d != 0;
 	}
@@ -506,6 +554,16 @@ print_dot(CvgBuf *out, const char *before, CvgDot dot)
 	cvg_print_int64(out, dot.stamp);
 }
 
+/* Append a label and a stamp, unless that is 0. */
+static void
+print_stamp(CvgBuf *out, const char *label, CvgStamp stamp)
+{
+	if (stamp == 0)
+		return;
+	cvg_print_string(out, label);
+	cvg_print_int64(out, stamp);
+}
+
 static void
 print_clock(CvgBuf *out, const char *label, const CvgRowParts *parts, size_t field)
 {
@@ -548,11 +606,7 @@ print_cell(CvgBuf *out, const CvgRowParts *parts, uint32 unit)
 	for (int i = 0; i < cell.nshares; i++)
 	{
 		print_dot(out, i == 0 ? " counts " : ",", (CvgDot) {cell.shares[i].id, cell.shares[i].last});
-		if (cell.shares[i].fc != 0)
-		{
-			cvg_print_string(out, " reset ");
-			cvg_print_int64(out, cell.shares[i].fc);
-		}
+		print_stamp(out, " reset ", cell.shares[i].fc);
 	}
 	cvg_cell_free(&cell);
 }
@@ -584,6 +638,8 @@ cvg_rowstate_print(CvgSlice state, CvgBuf *out)
 		print_clock(out, " o ", &parts, offsetof(CvgRowReplica, o));
 		print_clock(out, " e ", &parts, offsetof(CvgRowReplica, e));
 	}
+	print_stamp(out, " tenure ", parts.tenure);
+	print_stamp(out, " left ", parts.left);
 	for (int i = 0; i < parts.ncells; i++)
 		print_cell(out, &parts, parts.cells[i].unit);
 	cvg_row_free(&parts);

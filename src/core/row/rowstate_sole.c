@@ -7,12 +7,12 @@
  * directly, for the case of a single replica.  The rules are those of rowstate_write.c, and a
  * property test checks that both give the same bytes.
  *
- * rowstate_parts.h describes the one exported function, cvg_row_write_sole(), which appends the
- * state after the write.  In the format, a dot is stored as its distance below the replica's entry
- * of vc.
+ * rowstate_parts.h describes the exported functions.  In the format, a dot is stored as its
+ * distance below the replica's entry of vc.
  *
- * rowstate.h explains the clocks vc, w, d, o and e.  States with cells or ends are left to the
- * general code.  ROW_FLAG_ANEW, which concerns merges, is only carried over.
+ * rowstate.h explains the clocks vc, w, d, o and e.  States with cells or ends, and those of rows
+ * that have left, are for the general code.  ROW_FLAG_ANEW and the tenure, which concern merges,
+ * are only carried over.
  *
  *-------------------------------------------------------------------------
  */
@@ -65,20 +65,20 @@ typedef struct SoleState
 	int			nunits;
 	uint64		below[CVG_ROW_INLINE_UNITS];	/* by unit: how far its dot lies below vc */
 	CvgStamp	birth;
+	CvgStamp	tenure;
 	CvgSlice	lasting;		/* the bytes of the birth and the ids, which a delete keeps */
 	CvgRowReplica rep;			/* the replica's entries in the clocks */
 } SoleState;
 
 /*
- * Decode a state that only "replica" has written into *s, whose "rep" must be zero.  Returns false
- * for any other state, whether it is valid or not.
+ * Decode a state that only one replica has written into *s, whose "rep" and "tenure" must be zero.
+ * Returns false for any other state, whether it is valid or not.  The replica's id is not checked.
  */
 static pg_attribute_always_inline bool
-get_sole(CvgSlice state, CvgSlice replica, SoleState *s)
+get_sole(CvgSlice state, SoleState *s)
 {
 	CvgRowReplica *rep = &s->rep;
 	CvgReader	r = cvg_reader(state);
-	CvgSlice	writer;
 	uint64		shape;
 	int64		age;
 	uint64		least = PG_UINT64_MAX;
@@ -89,7 +89,8 @@ get_sole(CvgSlice state, CvgSlice replica, SoleState *s)
 	/* the shape is units * 8 + (replicas - 1), and the age is vc minus the birth */
 	shape = cvg_get_varint_max(&r, CVG_ROW_INLINE_UNITS * 8);
 	age = cvg_get_signed(&r);
-	if ((s->head != ROW_HEAD && (s->head & ~ROW_FLAG_ANEW) != (ROW_HEAD | ROW_FLAG_DELETED)) ||
+	if ((s->head != ROW_HEAD && (s->head & ~ROW_FLAG_ANEW) != (ROW_HEAD | ROW_FLAG_DELETED) &&
+		 (s->head & ~ROW_FLAG_ANEW) != (ROW_HEAD_TENURE | ROW_FLAG_DELETED)) ||
 		shape % 8 != 0 || age < 0)
 		return false;
 	s->nunits = shape / 8;
@@ -108,9 +109,8 @@ get_sole(CvgSlice state, CvgSlice replica, SoleState *s)
 		cvg_reader_fail_if(&r, id <= prev, CVG_E_MALFORMED);
 		prev = id;
 	}
-	writer = cvg_get_slice(&r, replica.len);
-	if (writer.data == NULL || !cvg_slice_eq(writer, replica) || s->birth == 0 ||
-		pg_add_s64_overflow(s->birth, age, &rep->vc))
+	rep->id = cvg_get_slice(&r, state.len);
+	if (rep->id.data == NULL || s->birth == 0 || pg_add_s64_overflow(s->birth, age, &rep->vc))
 		return false;
 	s->lasting.len = state.data + r.pos - s->lasting.data;
 	rep->w = rep->vc;
@@ -126,7 +126,49 @@ get_sole(CvgSlice state, CvgSlice replica, SoleState *s)
 			least < rep->vc - rep->w)
 			return false;
 	}
+	if (cvg_row_has_tenure(s->head))
+	{
+		s->tenure = rep->e - (CvgStamp) cvg_get_varint_max(&r, rep->e);
+		if (s->tenure == 0 || cvg_get_u8(&r) != 0)
+			return false;
+	}
 	return cvg_reader_ok(&r) && cvg_reader_at_end(&r);
+}
+
+/* Store at p the clocks w, d, o and e of a deleted row and its tenure.  Returns the next byte. */
+static pg_attribute_always_inline uint8 *
+store_sole_clocks(uint8 *p, CvgRowReplica rep, CvgStamp tenure)
+{
+	p = store_sole_clock(p, rep.vc, rep.w);
+	p = store_sole_clock(p, rep.vc, rep.d);
+	p = store_sole_clock(p, rep.vc, rep.o);
+	p = store_sole_clock(p, rep.vc, rep.e);
+	if (tenure == 0)
+		return p;
+	p = cvg_store_varint(p, rep.e - tenure);
+	*p++ = 0;					/* it has not left */
+	return p;
+}
+
+bool
+cvg_row_vacate_sole(CvgSlice tombstone, CvgBuf *out)
+{
+	SoleState	s;
+	uint8	   *p;
+
+	s.tenure = 0;
+	s.rep = (CvgRowReplica) {0};
+	if (!get_sole(tombstone, &s) || s.rep.d <= s.rep.w)
+		return false;
+	cvg_buf_reserve(out, ROW_MAX_FIXED_BYTES + ROW_MAX_REPLICA_BYTES + s.rep.id.len);
+	p = out->data + out->len;
+	*p++ = ROW_HEAD_TENURE | ROW_FLAG_DELETED;
+	*p++ = 0;					/* no units */
+	p = cvg_store_varint(cvg_store_varint(p, cvg_zigzag(s.rep.vc - s.birth)), s.birth);
+	p = cvg_store_bytes(cvg_store_varint(p, s.rep.id.len), s.rep.id.data, s.rep.id.len);
+	s.rep.e = s.rep.d;
+	out->len = store_sole_clocks(p, s.rep, s.rep.d) - out->data;
+	return true;
 }
 
 bool
@@ -137,10 +179,11 @@ cvg_row_write_sole(bool insert, CvgSlice old, CvgSlice replica, CvgStamp stamp, 
 
 	s.head = ROW_HEAD;
 	s.nunits = 0;
-	s.birth = 0;
+	s.birth = s.tenure = 0;
 	s.lasting = cvg_slice(NULL, 0);
 	s.rep = (CvgRowReplica) {0};
-	if (!cvg_replica_id_valid(replica) || !(old.len == 0 ? insert : get_sole(old, replica, &s)) ||
+	if (!cvg_replica_id_valid(replica) ||
+		!(old.len == 0 ? insert : get_sole(old, &s) && cvg_slice_eq(s.rep.id, replica)) ||
 		stamp <= s.rep.vc)
 		return false;
 	cvg_buf_reserve(out,
@@ -164,14 +207,11 @@ cvg_row_write_sole(bool insert, CvgSlice old, CvgSlice replica, CvgStamp stamp, 
 		p = cvg_store_bytes(p, s.lasting.data, s.lasting.len);
 	}
 
-	/* a row that was ever deleted has the clocks w, d, o and e, in this order */
 	if (!insert || s.head != ROW_HEAD)
-	{
-		p = store_sole_clock(p, stamp, insert ? stamp : s.rep.w);
-		p = store_sole_clock(p, stamp, insert ? s.rep.d : stamp);
-		p = store_sole_clock(p, stamp, insert ? s.rep.o : s.rep.vc);
-		p = store_sole_clock(p, stamp, insert ? s.rep.d : s.rep.e);
-	}
+		p = store_sole_clocks(p, (CvgRowReplica) {
+			.vc = stamp, .w = insert ? stamp : s.rep.w, .d = insert ? s.rep.d : stamp,
+			.o = insert ? s.rep.o : s.rep.vc, .e = insert ? s.rep.d : s.rep.e
+		}, s.tenure);
 	out->len = p - out->data;
 	return true;
 }

@@ -186,6 +186,39 @@ write_cells(CvgRowParts *parts, const CvgRowParts *seen, CvgDot dot, const CvgLo
 }
 
 /*
+ * Begin a new tenure in the state of a deleted row.  Nothing of the old one may stay: another
+ * insert over the same delete may have seen other writes to the old row, and will be merged.
+ */
+static void
+vacate(CvgRowParts *parts)
+{
+	for (int i = 0; i < parts->nreplicas; i++)
+		parts->replicas[i].e = parts->replicas[i].d;
+	parts->tenure = cvg_row_max_dot(parts, offsetof(CvgRowReplica, d)).stamp;
+	parts->left = 0;
+	parts->anew = parts->ends = false;
+	parts->nunits = parts->nended = 0;
+	while (parts->ncells > 0)
+		cvg_row_set_cell(parts, parts->cells[parts->ncells - 1].unit, NULL);
+}
+
+bool
+cvg_rowstate_vacate(CvgSlice tombstone, CvgBuf *out)
+{
+	CvgRowParts parts;
+
+	if (cvg_row_vacate_sole(tombstone, out))
+		return true;
+	if ((cvg_rowstate_alive(tombstone, CVG_ON_DELETE_LWW) && !cvg_rowstate_has_left(tombstone)) ||
+		cvg_row_parse(tombstone, &parts, NULL) != CVG_OK)
+		return false;
+	vacate(&parts);
+	cvg_row_encode(&parts, out);
+	cvg_row_free(&parts);
+	return true;
+}
+
+/*
  * Apply an insert with this dot to the state, which is empty or that of a tombstone.  The caller
  * advances the row clock.
  */
@@ -193,6 +226,9 @@ static void
 insert_row(CvgRowParts *parts, CvgRowDot dot, const CvgLocalWrite *write, CvgSlice old)
 {
 	CvgRowParts seen;
+
+	if (parts->left != 0)
+		vacate(parts);
 
 	/* the insert has observed all deletes so far */
 	for (int i = 0; i < parts->nreplicas; i++)
@@ -301,6 +337,8 @@ delete_row(CvgRowParts *parts, CvgRowDot dot, const CvgLocalWrite *write, CvgSli
 		parts->replicas[i].o = parts->replicas[i].vc;
 	parts->replicas[dot.replica].d = dot.stamp;
 	parts->deleted = true;
+	if (write->leaves)
+		parts->left = dot.stamp;
 
 	/* a marked delete ends the row: a concurrent insert inherits nothing that the delete saw */
 	if (write->marked)
@@ -359,7 +397,7 @@ cvg_rowstate_write(const CvgLocalWrite *write, CvgSlice old, const CvgStamper *s
 	CvgStatus	status;
 
 	/* a fast path with the same result, for a row that only this replica has written */
-	if (write->op != CVG_OP_UPDATE && !write->marked && write->ncells == 0 &&
+	if (write->op != CVG_OP_UPDATE && !write->marked && !write->leaves && write->ncells == 0 &&
 		cvg_row_write_sole(write->op == CVG_OP_INSERT, old, stamper->replica, stamp, out))
 		return CVG_OK;
 	status = cvg_rowstate_write_at(write, old, stamper->replica, stamp, out);

@@ -103,6 +103,9 @@
 #define STABLE_STEPS		100
 #define STABLE_INTERVAL_MAX_S	600
 
+/* The horizon of an idle node, which moves once a minute, is less than this behind. */
+#define IDLE_HORIZON_S		120
+
 /* Without new entries, expired conflicts are looked for this many times per retention. */
 #define EXPIRY_STEPS		100
 #define EXPIRY_INTERVAL_MAX_S	3600
@@ -163,6 +166,23 @@ publish_stable(CvgDb *db, CvgSlice stable)
 	LWLockRelease(&db->lock);
 }
 
+/*
+ * Return the time from which the retention of tombstones is counted back.  It stands still while a
+ * member is away.  Otherwise a tombstone could expire between the inserts of its key on two sides
+ * of a partition, and those would not be merged (core/row/rowstate.h).
+ */
+static CvgStamp
+retention_time(CvgDb *db)
+{
+	CvgSlice	seen_by_all;
+	CvgStamp	latest = 0;
+
+	(void) cvg_members_stable(db, PG_INT64_MAX, &seen_by_all);
+	cvg_vclock_foreach(entry, seen_by_all)
+		latest = Max(latest, entry.value);
+	return Min(cvg_believed_time(db), latest + IDLE_HORIZON_S * USECS_PER_SEC);
+}
+
 static void
 advance_stable(CvgDb *db)
 {
@@ -178,7 +198,7 @@ advance_stable(CvgDb *db)
 						Min(cvg_tombstone_retention_s / STABLE_STEPS, STABLE_INTERVAL_MAX_S) * 1000))
 		return;
 	advanced_at = now;
-	limit = cvg_believed_time(db) - (int64) cvg_tombstone_retention_s * USECS_PER_SEC;
+	limit = retention_time(db) - (int64) cvg_tombstone_retention_s * USECS_PER_SEC;
 	/* applied entries may also have advanced it */
 	if (!cvg_members_stable(db, limit, &stable) && version == saved_version)
 		return;

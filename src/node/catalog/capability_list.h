@@ -35,3 +35,6 @@ CVG_CAPABILITY(CVG_CAP_NULL_CONTEXT, 2, 1)
 
 /* converge.waiting_children */
 CVG_CAPABILITY(CVG_CAP_WAITING_CHILDREN, 2, 1)
+
+/* row states of version 2, and the marks of a move in a table that is not split */
+CVG_CAPABILITY(CVG_CAP_TENURES, 2, 1)

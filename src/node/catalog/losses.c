@@ -243,6 +243,13 @@ cvg_move_losses(Oid relid, int rows)
 	return losses;
 }
 
+bool
+cvg_has_move_losses(Oid relid)
+{
+	return cvg_trusted_indexed_sql("SELECT FROM converge.loss_log WHERE relid = $1"
+								   " AND kind = 'moved' LIMIT 1", "o", relid) > 0;
+}
+
 char *
 cvg_recorded_move(Oid relid, const char *values)
 {
@@ -323,6 +330,23 @@ cvg_seed_losses(Oid relid, const char *key)
 		losses = lappend(losses, loss);
 	}
 	return losses;
+}
+
+void
+cvg_losses_retract_like(const CvgLoss *loss)
+{
+	CvgSlice	writer = loss->lost_write.replica;
+
+	if (loss->key != (Datum) 0)
+		(void) cvg_trusted_indexed_sql(
+			"DELETE FROM converge.loss_log WHERE id = ANY (ARRAY(SELECT id FROM (SELECT *"
+			"     FROM converge.loss_log WHERE relid = $1 AND key_tag IN (0, $2)"
+			"     FOR UPDATE SKIP LOCKED) l"
+			"   WHERE NOT acknowledged AND key = $3::jsonb AND kind = $4"
+			"     AND ($5 IS NULL OR strategy = $5) AND ($6 IS NULL OR lost_by = $6)))",
+			"olssss", loss->relid, cvg_key_tag(loss->key), cvg_json_text(loss->key),
+			kind_names[loss->kind], loss->strategy,
+			writer.len > 0 ? cvg_slice_string(writer) : NULL);
 }
 
 void

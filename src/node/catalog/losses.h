@@ -153,6 +153,9 @@ typedef struct CvgMoveLoss
 /* Return the open CvgMoveLosses of a table's first rows that have any, by key and then by age. */
 extern List *cvg_move_losses(Oid relid, int rows);
 
+/* Has a table any loss of that kind, acknowledged or not? */
+extern bool cvg_has_move_losses(Oid relid);
+
 /* Return the tag's text if a row with these values (JSON) is on record as moved; else NULL. */
 extern char *cvg_recorded_move(Oid relid, const char *values);
 
@@ -176,6 +179,12 @@ extern HTAB *cvg_returned_writes(Oid relid);
 
 /* Delete a record that has turned out to be no loss, or whose cause was undone. */
 extern void cvg_loss_retract(int64 id);
+
+/*
+ * Likewise delete the open records with the relid, kind and key of this loss, and with its strategy
+ * and the replica of its write if it has those.  Locked records are skipped.
+ */
+extern void cvg_losses_retract_like(const CvgLoss *loss);
 
 /* An unreviewed loss of the kind "counted_twice". */
 typedef struct CvgSeedLoss

@@ -502,7 +502,7 @@ merges(const ConflictContext *j, int column)
 	return col->crdt != NULL || (col->strategy != NULL && col->strategy->kind != CVG_STRATEGY_LWW);
 }
 
-/* Return the version of which nothing counts, since the other was inserted anew; or NULL. */
+/* Return the version of which nothing counts, since another row has got its key; or NULL. */
 static const RowVersion *
 canceled_version(const ConflictContext *j)
 {
@@ -543,9 +543,19 @@ loss_to_delete(const ConflictContext *j, bool written_here)
 	return loss;
 }
 
+/* Have both nodes inserted the row, other than by moving the same row? */
+static bool
+are_two_inserts(const ConflictContext *j)
+{
+	return j->w->is_reborn ||
+		(j->w->at.is_insert && !has_seen(&j->there, birth_of(&j->here)) &&
+		 !has_seen(&j->here, birth_of(&j->there)) &&
+		 !cvg_is_same_move(j->here.state, j->there.state));
+}
+
 /*
  * Record the losses of a conflict in which the row is alive in both versions: one for each column,
- * or one for the whole row if both nodes have inserted it, other than by moving the same row.
+ * or one for the whole row if both nodes have inserted it.
  *
  * If one node has deleted the row and inserted it again, nothing is merged.  A write to a merging
  * column is then lost to that delete, which is also what its writer records.
@@ -553,10 +563,7 @@ loss_to_delete(const ConflictContext *j, bool written_here)
 static void
 judge_writes(const ConflictContext *j)
 {
-	bool		inserted = j->w->is_reborn ||
-		(j->w->at.is_insert && !has_seen(&j->there, birth_of(&j->here)) &&
-		 !has_seen(&j->here, birth_of(&j->there)) &&
-		 !cvg_is_same_move(j->here.state, j->there.state));
+	bool		inserted = are_two_inserts(j);
 	bool		differ = j->w->is_reborn && (j->rel->has_strategies || j->rel->desc->merges);
 	const RowVersion *canceled = canceled_version(j);
 	bool		is_missed = false;
@@ -665,6 +672,27 @@ judge_write_and_delete(const ConflictContext *j, bool written_here)
 }
 
 /*
+ * Record what was written to a row whose key has passed to another row, the "holder", which may be
+ * deleted by now.  No value of the holder may get into what converge.restore() inserts.
+ */
+static void
+judge_former_holder(const ConflictContext *j, const RowVersion *former, const RowVersion *holder)
+{
+	bool		is_here = former == &j->here;
+	CvgLoss		loss = loss_to_delete(j, is_here);
+
+	/* the delete has arrived before the insert, and our write seemed to have won */
+	if (is_here && cvg_rowstate_ever_deleted(former->state))
+		cvg_losses_retract_like(&(CvgLoss) {loss.relid, CVG_LOSS_REVIVED, loss.key});
+	if (!has_unseen_data(j, former, holder))
+		return;
+	if (!is_here)
+		loss.texts = j->w->at.is_insert ? cvg_texts_to_array(texts_of(j->w, false, true)) : 0;
+	loss.kept = j->w->at.alive ? holder->row : 0;
+	(void) cvg_loss_record(&loss);
+}
+
+/*
  * Leave a trace of a row that both nodes have deleted, in case both insert it again under new keys.
  * Not for a key of several columns, which is a natural one, under which the same row cannot be
  * there twice.
@@ -697,6 +725,7 @@ cvg_losses_of_conflict(RowWork *w, const CvgConflict *conflict)
 	};
 	bool		alive_here = w->at.location != CVG_ROW_TOMBSTONE;
 	bool		alive_there;
+	CvgStamp	tenures;
 
 	if (w->as_it_is || w->unreadable != NULL ||
 		strcmp(get_namespace_name(RelationGetNamespace(j.relation)), CVG_SCHEMA) == 0)
@@ -714,7 +743,11 @@ cvg_losses_of_conflict(RowWork *w, const CvgConflict *conflict)
 	alive_there = cvg_rowstate_alive(j.there.state, policy);
 	if (w->at.alive)
 		cvg_judge_seeds(&j);
-	if (alive_here && alive_there)
+	tenures = cvg_rowstate_tenure(j.here.state) - cvg_rowstate_tenure(j.there.state);
+	if (tenures != 0 && (tenures < 0 ? alive_here && j.here.state.len > 0 : alive_there) &&
+		!(w->at.alive && are_two_inserts(&j)))
+		judge_former_holder(&j, tenures < 0 ? &j.here : &j.there, tenures < 0 ? &j.there : &j.here);
+	else if (alive_here && alive_there)
 		judge_writes(&j);
 	else if (!alive_here && !alive_there)
 		judge_two_deletes(&j);

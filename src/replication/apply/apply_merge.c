@@ -19,6 +19,7 @@
 #include "access/xact.h"
 #include "node/backend/errors.h"
 #include "node/backend/varlena.h"
+#include "node/catalog/terms.h"
 #include "replication/apply/apply_values.h"
 #include "storage/history/stored_rows.h"
 #include "storage/merge/contents.h"
@@ -282,7 +283,7 @@ fold_merged(RowWork *w, RowInput *in, CvgSlice before, const CvgRowMerge *merge)
 		return;
 	if (merge->births == CVG_BEFORE)
 	{
-		/* the row was inserted anew: nothing that it had counts */
+		/* the key has passed to another row: nothing that ours had counts */
 		for (int i = 0; i < w->rel->desc->ncolumns; i++)
 		{
 			if (w->rel->columns[i].crdt != NULL)
@@ -640,6 +641,18 @@ merge_input(RowWork *w, int number)
 		w->key_from = number;
 }
 
+/*
+ * Does the change insert a key for the first time, and lose to a row that is older?  Its writer may
+ * then have lost that row or its tombstone, and would not learn of it otherwise.
+ */
+static bool
+loses_to_older_row(const RowWork *w)
+{
+	return w->at.is_insert && !cvg_rowstate_ever_deleted(w->at.change) &&
+		cvg_rowstate_tenure(w->at.found.state) != 0 &&
+		cvg_rowstate_born_at(w->at.change) > cvg_rowstate_born_at(w->at.found.state);
+}
+
 void
 cvg_values_merge(RowWork *w)
 {
@@ -666,6 +679,11 @@ cvg_values_merge(RowWork *w)
 	/* a row that was fetched for a brief includes the change, which may still conflict */
 	if (w->at.fetched && w->rel->has_shapes && w->at.location == CVG_ROW_LIVE)
 		w->order = cvg_rowstate_compare(w->at.found.state, w->change->state);
+	if (unlikely(loses_to_older_row(w)))
+	{
+		w->order = CVG_CONCURRENT;
+		w->is_irregular |= cvg_own_branch() == NULL;
+	}
 	w->is_irregular = w->is_irregular && !cvg_slice_eq(w->state, w->at.found.state);
 	w->at.alive = !only_deletes && cvg_rowstate_alive(w->state, w->rel->desc->on_delete);
 	w->incomplete = false;

@@ -3,10 +3,10 @@
  * late_writes.c
  *	  Recording the writes that have crossed a move of their row (core/row/move_marks.h).
  *
- * Such a write is *late*: it meets the tombstone of the old key, and loses, since deletes win in a
- * split table.  It does not follow the row, or a branch could write another's row for ever.  So it
- * is recorded with the row's tag, and a person can repeat it (api/mend/moved_rows.c).  If the row
- * has kept its owner, the office does that (repeated_writes.c).
+ * Such a write is *late*: it meets the tombstone of the old key, and loses (core/row/rowstate.h).
+ * It does not follow the row, or a branch could write another's row for ever.  So it is recorded
+ * with the row's tag, and a person can repeat it (api/mend/moved_rows.c).  If a row of a split
+ * table has kept its owner, the office does that (repeated_writes.c).
  *
  * This runs as the owner of the table, in the memory context of the row.
  *
@@ -20,8 +20,16 @@
 #include "replication/apply/struck_rows.h"
 #include "storage/merge/counter.h"
 #include "storage/merge/counter_share.h"
+#include "storage/rows/lineage.h"
 #include "storage/rows/row_texts.h"
 #include "utils/datum.h"
+
+/* The last record of a row that two nodes have moved.  The insert of the move comes next. */
+static struct
+{
+	int64		loss;			/* 0 if there is none */
+	CvgMoveTag	tag;
+}			moved_twice;
 
 /* Return what a replica has contributed to a counter in a state, as an amount. */
 static Datum
@@ -212,9 +220,18 @@ judge_late_write(const ConflictContext *j, const RowVersion *late, const RowVers
 		cvg_loss_of_move(&loss, deleted.leaving == CVG_LEAVING_MOVED ? CVG_MOVE_TWICE :
 						 CVG_MOVE_LATE_DELETE, tag);
 		loss.lost_write = deleted.dot;
+		loss.kept = j->w->keyless ? j->here.row : 0;
 	}
 	else if ((written = late_columns(j, late, moved)) != NULL)
 	{
+		/* the delete before this insert was only half of an update */
+		if (late == &j->there && j->w->at.is_insert && cvg_rowstate_ever_deleted(late->state) &&
+			!cvg_have_same_birth(late->state, moved->state))
+		{
+			cvg_loss_of_move(&loss, CVG_MOVE_LATE_DELETE, tag);
+			loss.lost_write = cvg_rowstate_birth(late->state);
+			cvg_losses_retract_like(&loss);
+		}
 		cvg_loss_of_move(&loss, CVG_MOVE_LATE_UPDATE, tag);
 		loss.lost = late->row;
 		loss.lost_write = cvg_rowstate_last_write(late->state);
@@ -223,8 +240,47 @@ judge_late_write(const ConflictContext *j, const RowVersion *late, const RowVers
 	else
 		return;
 	id = cvg_loss_record(&loss);
+	if (deleted.leaving == CVG_LEAVING_MOVED && cvg_split_place(j->w->rel) < 0)
+	{
+		moved_twice.loss = id;
+		moved_twice.tag = *tag;
+	}
 	if (late == &j->there && deleted.leaving == CVG_LEAVING_NONE)
 		note_late_write(j, tag, id, written);
+}
+
+/* Retract the record of a row that two nodes have moved, if both have given it the same key. */
+static void
+notice_same_move(const ConflictContext *j)
+{
+	CvgLineage	lineage;
+
+	if (moved_twice.loss == 0 || !j->w->at.is_insert ||
+		!cvg_is_same_move(j->here.state, j->there.state) ||
+		!cvg_stored_lineage(j->there.state, &lineage) ||
+		!cvg_move_tags_equal(&lineage.tag, &moved_twice.tag))
+		return;
+	cvg_loss_retract(moved_twice.loss);
+	moved_twice.loss = 0;
+}
+
+/* Has a version the birth of another, or a later one that was inserted over it? */
+static bool
+continues(const RowVersion *version, const RowVersion *other)
+{
+	CvgDot		birth = cvg_rowstate_birth(other->state);
+
+	return cvg_rowstate_latest(version->state, birth.replica) >= birth.stamp;
+}
+
+/* Are both versions of one row?  Under lww, a transaction may have deleted and inserted it. */
+static bool
+is_same_row(const ConflictContext *j)
+{
+	return cvg_have_same_birth(j->here.state, j->there.state) ||
+		(j->w->at.policy == CVG_ON_DELETE_LWW &&
+		 cvg_rowstate_tenure(j->here.state) == cvg_rowstate_tenure(j->there.state) &&
+		 (continues(&j->here, &j->there) || continues(&j->there, &j->here)));
 }
 
 bool
@@ -240,6 +296,7 @@ cvg_losses_of_move(RowWork *w, const CvgConflict *conflict)
 	const RowVersion *moved;
 	CvgLineage	lineage;
 
+	notice_same_move(&j);
 	if (w->as_it_is || w->unreadable != NULL || w->at.alive || j.here.state.len == 0 ||
 		w->at.location == CVG_ROW_ABSENT || w->order != CVG_CONCURRENT)
 		return false;
@@ -250,8 +307,7 @@ cvg_losses_of_move(RowWork *w, const CvgConflict *conflict)
 		return true;
 
 	/* another row of that key was really deleted */
-	if (moved == NULL || !cvg_stored_lineage(moved->state, &lineage) ||
-		cvg_dots_cmp(cvg_rowstate_birth(j.here.state), cvg_rowstate_birth(j.there.state)) != 0)
+	if (moved == NULL || !cvg_stored_lineage(moved->state, &lineage) || !is_same_row(&j))
 		return false;
 	judge_late_write(&j, moved == &j.here ? &j.there : &j.here, moved, &lineage.tag);
 	return true;

@@ -28,6 +28,7 @@
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
 #include "replication/capture/labels.h"
+#include "replication/capture/tenures.h"
 #include "replication/capture/truncated_rows.h"
 #include "replication/schema_calls.h"
 #include "storage/log/attach.h"
@@ -87,6 +88,8 @@ find_tombstone(CvgLocalInsert *i, bool *known)
 	*known = cvg_tombstone_recall(in->w->rel, &in->key, i->state, &in->found);
 	if (!*known && !cvg_find_tombstone(in->w, &in->key, &in->found))
 		return false;
+	if (!*known)
+		cvg_vacate(in->w, &in->key, &in->found);
 	i->found = in->found.state;
 	return true;
 }

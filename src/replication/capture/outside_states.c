@@ -36,6 +36,7 @@
 #include "access/htup_details.h"
 #include "access/xact.h"
 #include "replication/capture/capture_int.h"
+#include "replication/capture/tenures.h"
 #include "storage/merge/crdt_column.h"
 #include "storage/rows/lookup.h"
 #include "utils/snapmgr.h"
@@ -105,6 +106,7 @@ take_tombstone(const CvgWriter *w, const CvgKey *key, CvgShelved *grave, bool *s
 			cvg_tombstone_recall(w->rel, key, cvg_slice(NULL, 0), grave);
 		if (!*seen && !cvg_find_tombstone(w, key, grave))
 			return false;
+		cvg_vacate(w, key, grave);
 		if (cvg_shelf_delete(CVG_TOMBSTONES, &grave->tid))
 			return true;
 	}
@@ -299,6 +301,7 @@ cvg_outside_stamp(const CvgWriter *w, TupleTableSlot *oldslot, TupleTableSlot *n
 	if (cvg_find_tombstone(w, &key, &grave))
 	{
 		cvg_tombstone_remember(rel, &key, &grave, cvg_slice(NULL, 0));
+		cvg_vacate(w, &key, &grave);
 		image = grave.image;
 	}
 	cvg_crdt_insert_columns(rel, newslot, image, false, replaced);

@@ -26,6 +26,7 @@
 #include "optimizer/optimizer.h"
 #include "replication/capture/capture.h"
 #include "replication/capture/capture_int.h"
+#include "replication/capture/tenures.h"
 #include "replication/capture/truncated_rows.h"
 #include "storage/log/attach.h"
 #include "storage/log/xactlog.h"
@@ -55,7 +56,7 @@ first_look(const CvgWriter *w, TupleTableSlot *slot, CvgKey *key, CvgShelved *gr
 
 /*
  * Return the state for a row that is about to be inserted, and add the values of its CRDT columns
- * to "replaced".  Both continue from the deleted row of its key, if there is one.
+ * to "replaced".  Both continue from the deleted row of its key, if this is that row again.
  */
 static CvgSlice
 state_of_insert(const CvgWriter *w, TupleTableSlot *slot, CvgReplaced *replaced)
@@ -67,6 +68,8 @@ state_of_insert(const CvgWriter *w, TupleTableSlot *slot, CvgReplaced *replaced)
 
 	if (!found)
 		grave.state = grave.image = cvg_slice(NULL, 0);
+	else
+		cvg_vacate(w, &key, &grave);
 	if (w->rel->desc->merges)
 		cvg_crdt_insert_columns(w->rel, slot, grave.image, false, replaced);
 	state = cvg_write_insert(w, grave.state, slot, replaced);

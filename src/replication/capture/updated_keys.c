@@ -18,6 +18,7 @@
 #include "access/xact.h"
 #include "node/catalog/key_updates.h"
 #include "replication/capture/capture_int.h"
+#include "replication/capture/tenures.h"
 #include "storage/loss/rowjson.h"
 #include "storage/merge/counter_moves.h"
 #include "storage/rows/lineage.h"
@@ -82,23 +83,25 @@ key_of(const CvgWriter *w, TupleTableSlot *slot)
 	return cvg_buf_slice(&key);
 }
 
-/* Return the hash of a key of a split table, without its split column. */
+/* Return the hash of a key without its split column, or of all of it if the table has none. */
 static uint64
 hash_of_rest(const CvgWriter *w, CvgSlice key)
 {
-	CvgSlice	rest = cvg_key_with_part(key, cvg_split_place(w->rel), cvg_slice("", 0));
+	int			place = cvg_split_place(w->rel);
+	CvgSlice	rest = place < 0 ? key : cvg_key_with_part(key, place, cvg_slice("", 0));
 
 	return XXH3_64bits(rest.data, rest.len);
 }
 
-/* If a row that gets another key is in a split table, have both halves of that move marked. */
+/* Have both halves of a move marked, unless late writes are to bring the old row back. */
 static void
 remember_lineage(CvgWriter *w, TupleTableSlot *slot, CvgSlice state)
 {
 	CvgLineage *lineage;
 	CvgSlice	key;
 
-	former.has_lineage = state.len > 0 && cvg_split_place(w->rel) >= 0;
+	former.has_lineage = state.len > 0 &&
+		(cvg_split_place(w->rel) >= 0 || cvg_tells_rows_apart(w));
 	if (!former.has_lineage)
 		return;
 	key = key_of(w, slot);
@@ -156,7 +159,7 @@ cvg_key_arrives(CvgWriter *w, TupleTableSlot *slot)
 		return;
 	if (former.counts.len > 0)
 		w->moved = cvg_slice_copy(former.counts);
-	if (!former.has_lineage || cvg_split_place(w->rel) < 0)
+	if (!former.has_lineage)
 		return;
 	lineage = palloc_object(CvgLineage);
 	*lineage = former.lineage;

@@ -225,6 +225,15 @@ cvg_write_insert(const CvgWriter *w, CvgSlice old, TupleTableSlot *slot,
 	CvgLocalWrite write = {CVG_OP_INSERT};
 	CvgSlice	state;
 
+	/* a repair does not go through cvg_vacate(), but cannot be the row that has left either */
+	if (unlikely(cvg_rowstate_ever_deleted(old) && cvg_rowstate_has_left(old)))
+	{
+		CvgBuf		vacated = cvg_new_buf();
+
+		(void) cvg_rowstate_vacate(old, &vacated);
+		old = cvg_buf_slice(&vacated);
+	}
+
 	/*
 	 * Under delete_wins, mark an insert that follows a delete.  The writes that lose against the
 	 * delete are then kept out of the new row, too.  So are the values that a bare tombstone lacks.
@@ -252,6 +261,7 @@ cvg_write_delete(const CvgWriter *w, CvgSlice old, TupleTableSlot *slot)
 
 	if (w->rel->desc->merges)
 		write.undone = cvg_crdt_undone(w->rel, slot);
+	write.leaves = w->leaving == CVG_LEAVING_MOVED && w->rel->desc->on_delete == CVG_ON_DELETE_LWW;
 	return write_state(w, &write, cvg_write_marks(w, old));
 }
 

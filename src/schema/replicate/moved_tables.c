@@ -208,6 +208,7 @@ cvg_make_partition_local(Oid relid)
 	List	   *tree = cvg_table_tree(relid, AccessExclusiveLock);
 	const char *key = cvg_key_arguments(relid);
 
+	cvg_record_quarantined(relid);
 	cvg_take_down(tree, &(CvgRegistration) {});
 	foreach_oid(member, tree)
 	{

@@ -46,6 +46,7 @@
 #include "storage/log/xactlog.h"
 #include "storage/loss/record_tags.h"
 #include "storage/merge/strategies.h"
+#include "storage/quarantine/moved_shelves.h"
 #include "storage/quarantine/quarantine.h"
 #include "storage/rights/owner_calls.h"
 #include "storage/state/detached.h"
@@ -611,6 +612,8 @@ cvg_unreplicate(Oid relid, bool announce)
 
 	if (registered && announce)
 		cvg_announce_unreplicate(relid);
+	if (registered)
+		cvg_record_quarantined(relid);
 	cvg_take_down(tree, registered ? &reg : NULL);
 	if (cvg_has_state_column(relid))
 		cvg_drop_state_column(relid);

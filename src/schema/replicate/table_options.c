@@ -54,7 +54,6 @@
 #include "storage/log/attach.h"
 #include "storage/merge/strategy.h"
 #include "storage/quarantine/guarded.h"
-#include "storage/quarantine/moved_shelves.h"
 #include "storage/state/detached.h"
 #include "storage/table/relkey.h"
 #include "storage/table/relrow.h"
@@ -395,7 +394,6 @@ exclude_table(Oid schema, const char *table)
 static void
 make_local_here(Oid relid, bool is_common, bool was_partition)
 {
-	cvg_record_quarantined(relid);
 	if (was_partition)
 		cvg_make_partition_local(relid);
 	else

@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * lineage.c
- *	  The tags of the rows of split tables.
+ *	  The tags of rows that get other keys, and the keys of split tables.
  *
  *-------------------------------------------------------------------------
  */

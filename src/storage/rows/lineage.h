@@ -1,7 +1,7 @@
 /*-------------------------------------------------------------------------
  *
  * lineage.h
- *	  The tags of the rows of split tables (core/row/move_marks.h).
+ *	  The tags of rows that get other keys (core/row/move_marks.h).
  *
  * Keys are encoded as in a change.  Call these functions inside cvg_rel_codec_enter().
  *

@@ -86,6 +86,13 @@ cvg_deleters_join(CvgDb *db, Oid relid)
 	cvg_arm(CVG_ON_ROWS);
 }
 
+/* May this transaction have written a tombstone of the table? */
+bool
+cvg_deleters_include_us(Oid relid)
+{
+	return own.joined != 0 && (own.joined >> counter_of(relid) & 1) != 0;
+}
+
 /*
  * Return 0 while another transaction is writing tombstones of the table.  Otherwise return a number
  * that stays the same until one does.

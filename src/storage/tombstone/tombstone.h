@@ -123,6 +123,9 @@ extern void cvg_graves_learn(CvgDb *db);
 /* This transaction, local or applying, is about to write a tombstone of the table. */
 extern void cvg_deleters_join(CvgDb *db, Oid relid);
 
+/* May this transaction have done so? */
+extern bool cvg_deleters_include_us(Oid relid);
+
 /*
  * 0 while another transaction is writing tombstones of the table; else a number that stays the same
  * until one does.

@@ -125,8 +125,8 @@ like(
 	'check() sends the shop to the office');
 is( $office->sql(
 		q{SELECT converge_internal.move_tag(converge_internal.state(a)) IS NULL FROM article a}),
-	't',
-	'a row of a table that is not split gets no tag');
+	'f',
+	'a row of a table that is not split gets a tag too');
 
 $owner->sql(q{SELECT count(*) FROM converge.acknowledge('inline')});
 ok( $leeds->happens(

@@ -68,7 +68,7 @@ $b->sql('UPDATE t SET n = 0');
 concurrently("INSERT INTO t VALUES (2, 10, 1, 1, 1, 1, 'a', '{q}', 'y', 's')", "INSERT INTO t VALUES (2, 20, 1, 1, 1, 9, 'b', '{p}', 'yy', 't')",
 	'one key inserted twice');
 reads('SELECT n, s, d, f, hi, lo, u, x FROM t WHERE id = 2', '30|2|2|2|9|a|{q,p}|yy', 'counters add up, values are folded');
-concurrently('DELETE FROM t WHERE id = 2; INSERT INTO t (id, n) VALUES (2, 3)', 'UPDATE t SET n = n + 100 WHERE id = 2',
+concurrently('BEGIN; DELETE FROM t WHERE id = 2; INSERT INTO t (id, n) VALUES (2, 3); COMMIT', 'UPDATE t SET n = n + 100 WHERE id = 2',
 	'a row inserted again beside an update');
 reads('SELECT n FROM t WHERE id = 2', '103', 'nothing that the delete saw comes back');
 
@@ -184,10 +184,10 @@ like($_->sql(q{SELECT string_agg(l, E'\n') FROM converge.explain_conflict('t', '
 concurrently(born(61, '{"a": 1, "c": 1}') . q{; UPDATE t SET j = (j - 'a') || '{"d": 4}' WHERE id = 61}, born(61, '{"b": 2}'),
 	'an insert and its update beside an insert');
 reads('SELECT j FROM t WHERE id = 61', '{"b": 2, "c": 1, "d": 4}', 'keep what each has written');
-concurrently(q{DELETE FROM t WHERE id = 61; } . born(61, '{"new": 1}'), q{UPDATE t SET j = j || '{"b": 3}' WHERE id = 61},
+concurrently(q{BEGIN; DELETE FROM t WHERE id = 61; } . born(61, '{"new": 1}') . '; COMMIT', q{UPDATE t SET j = j || '{"b": 3}' WHERE id = 61},
 	'deleted and inserted again beside an update');
 reads('SELECT j FROM t WHERE id = 61', '{"b": 3, "new": 1}', 'what the delete saw is gone, the update is not');
-concurrently(born(62, '{"a": 1}') . '; DELETE FROM t WHERE id = 62; ' . born(62, '{"c": 3}'), born(62, '{"b": 2}'),
+concurrently(born(62, '{"a": 1}') . '; BEGIN; DELETE FROM t WHERE id = 62; ' . born(62, '{"c": 3}') . '; COMMIT', born(62, '{"b": 2}'),
 	'deleted and inserted again beside an insert');
 reads('SELECT j FROM t WHERE id = 62', '{"b": 2, "c": 3}', 'keep what each has in the end');
 concurrently(born(63, '{"a": {"p": 1}}') . '; UPDATE t SET id = 64 WHERE id = 63', born(64, '{"a": {"q": 1}}'), 'a key that becomes another which is inserted');

@@ -36,7 +36,8 @@ sub apart
 sub open_losses
 {
 	my ($node, $kind, $columns) = @_;
-	return $node->sql("SELECT $columns FROM converge.losses
+	return $node->sql(
+		"SELECT $columns FROM converge.losses
 		WHERE kind = '$kind' AND NOT acknowledged ORDER BY id");
 }
 
@@ -51,19 +52,22 @@ my %takes = (
 		DELETE FROM member WHERE login = 'KEY'; COMMIT});
 for my $how (sort keys %takes)
 {
-	apart("INSERT INTO member VALUES ('first $how', '$how at home', 10)",
+	apart(
+		"INSERT INTO member VALUES ('first $how', '$how at home', 10)",
 		"INSERT INTO member VALUES ('$how', '$how at home', 500)");
 	$p->sql($takes{$how} =~ s/KEY/$how/gr);
 	$p->wait_for('SELECT count(*) FROM converge.quarantined_rows', '0');
 	is(open_losses($p, 'replaced', q{key ->> 'login', lost ->> 'paid', lost_by}),
 		"$how|500|b", "$how: the row whose key was taken is a loss");
-	$p->sql(qq{SELECT converge.restore('member', '{"login": "$how"}',
+	$p->sql(
+		qq{SELECT converge.restore('member', '{"login": "$how"}',
 		'{"login": "$how 2", "email": null}')});
 	$g->wait_converged;
 	is($q->sql("SELECT paid FROM member WHERE login = '$how 2'"), '500', 'which can be restored');
 }
 
-apart("INSERT INTO member VALUES ('ann', 'home', 10)",
+apart(
+	"INSERT INTO member VALUES ('ann', 'home', 10)",
 	"INSERT INTO member VALUES ('bob', 'home', 500)");
 $p->sql(q{SELECT converge.restore('member', '{"login": "bob"}', '{"email": "work"}')});
 $g->converged_ok('a restore under the same key', 'member');
@@ -129,8 +133,9 @@ repair_early(
 	"INSERT INTO ticket VALUES (22, 25, 'door')",
 	"INSERT INTO star VALUES (1, 22)",
 	q{SELECT converge.unite('ticket', '{"id": 22}', '{star.ticket}')});
-is(open_losses($p, 'misdirected', 'key, lost'),
-	'{"id": 1}|{"ticket": 21}', 'after unite(), a reference without a foreign key is recorded');
+is( open_losses($p, 'misdirected', 'key, lost'),
+	'{"id": 1}|{"ticket": 21}',
+	'after unite(), a reference without a foreign key is recorded');
 $p->sql('SELECT converge.acknowledge()');
 
 # the row that is repaired was replaced by an insert of the same key
@@ -138,7 +143,8 @@ $g->pause;
 $q->sql("INSERT INTO model VALUES ('m', 1, 'of b')");
 repair_early(
 	"INSERT INTO model VALUES ('m', 1, 'of a')",
-	'SELECT', "INSERT INTO run VALUES ('m', 1, 1)",
+	'SELECT',
+	"INSERT INTO run VALUES ('m', 1, 1)",
 	q{SELECT converge.restore('model', '{"name": "m", "version": 1}', '{"version": 2}')});
 Choices::take($p, 'run', 'follow');
 $g->wait_converged;
@@ -146,12 +152,16 @@ is($q->sql('SELECT source FROM run JOIN model USING (name, version)'),
 	'of b', 'so is one that is part of the key, to a row that was lost');
 
 # --- the replication of a table ends --------------------------------------------------------------
-apart("INSERT INTO member VALUES ('cy', 'shared', 10)",
+apart(
+	"INSERT INTO member VALUES ('cy', 'shared', 10)",
 	"INSERT INTO member VALUES ('dan', 'shared', 700)");
 $p->sql("SELECT converge.make_local('member')");
 $g->wait_converged;
 is(open_losses($_, 'table_dropped', q{lost ->> 'paid'}),
 	'700', 'a table that becomes local keeps its quarantined rows as losses, on ' . $_->name)
   for $p, $q;
+
+$p->sql("SELECT converge.unreplicate('ticket')");
+like(open_losses($p, 'table_dropped', 'key'), qr/"id": 12/, 'so does one that is unreplicated');
 
 done_testing();

@@ -148,7 +148,7 @@ $g->converged_ok('a later write brings deleted rows back', 'gone');
 is( $b->sql(
 		'SELECT state, note, n, count(*) FROM gone WHERE id < 20 GROUP BY 1, 2, 3 ORDER BY 1, 2, 3'
 	),
-	"moved|call back|0|1\nopen|call back|0|7\nsold|call back|0|1\nsold|call back|1|2\n"
+	"open|call back|0|7\nsold|call back|0|1\nsold|call back|1|2\n"
 	  . "swept|call back|1|7\nswept!|call back|6|1",
 	'revived rows have what was written before they were deleted');
 is($a->sql("SELECT count(*) FROM converge.compare('gone', 'b')"),

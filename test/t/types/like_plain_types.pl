@@ -356,7 +356,10 @@ for my $case (
 		"$what: $messages message for the statement");
 }
 like(
-	($a->try(q{DELETE FROM own WHERE id = 3; INSERT INTO own (id, s) VALUES (3, '{b,c}')}))[2],
+	(   $a->try(
+			q{BEGIN; DELETE FROM own WHERE id = 3;
+			INSERT INTO own (id, s) VALUES (3, '{b,c}'); COMMIT})
+	)[2],
 	qr/WARNING:  column "s" was merged.*\n.*keeps the content of a deleted row/,
 	'a row that cannot start over says so');
 is($a->sql('SELECT s::text[] FROM own WHERE id = 3'),

@@ -348,6 +348,14 @@ for my $node ($g->nodes)
 		't',
 		'a key that is inserted again begins a new row');
 	$node->sql('DELETE FROM gone WHERE id = 0');
+	if ($node == $a)
+	{
+		$a->sql(
+			q{INSERT INTO late VALUES (-1); DELETE FROM late WHERE id = -1;
+			INSERT INTO late VALUES (-1); UPDATE late SET id = -2 WHERE id = -1});
+		ok($b->happens('SELECT id FROM late WHERE id < 0', '-2'),
+			'the other node can read a key that is used again, and one that is changed');
+	}
 
 	is( $node->sql(
 			join "\n",

@@ -82,12 +82,12 @@ FROM (SELECT relid, kind, max(id) AS last, count(DISTINCT COALESCE(key, kept, lo
         ('replaced', 'replaced by another insert of the same key',
             'converge.restore() inserts a lost row again.'),
         ('deleted', 'deleted while being written',
-            'converge.restore() inserts a lost row again. If the row exists again, repeat the '
-                || 'lost change with UPDATE.'),
+            'converge.restore() inserts a lost row again. If its key was inserted again, that '
+                || 'may be another row, so look at it before you repeat the lost change.'),
         ('moved', 'whose move to another key has crossed a write, or was lost in a restore',
-            'Such a row must not be restored, since it would exist twice. converge.choices() at an '
-                || 'office finds it, and prints the statements that repeat a lost write, or move '
-                || 'a row after its parent.'),
+            'Such a row must not be restored, since it would exist twice. converge.choices() finds '
+                || 'it, and prints the statements that repeat a lost write, or move a row after '
+                || 'its parent. In a chain, call it at an office.'),
         ('misdirected', 'that arrived after a repair, and may refer to the wrong parent',
             'In such a loss, "kept" is the row, and "lost" has the values that refer to the '
                 || 'repaired parent.'),

@@ -6,6 +6,7 @@ package Torture::Check;
 
 use strict;
 use warnings;
+use List::Util qw(any first max);
 use Torture::Check::Causal;
 use Torture::Check::Told;
 
@@ -58,10 +59,19 @@ sub saw
 	return ($w->{after}{vc}{$replica} // 0) >= $stamp || ($w->{born} && ($w->{born}{stable}{$replica} // 0) >= $stamp);
 }
 
+# With lww, a key that a later transaction has inserted again is another row, of a later tenure.
+# Is x a write to such a row, and y one to an earlier row?
+sub succeeds
+{
+	my ($x, $y) = @_;
+	return $x->{after}{tenure} > $y->{after}{tenure} && !saw($y, $x->{dot});
+}
+
 sub beats
 {
 	my ($x, $y) = @_;
 	my $birth = $x->{after}{birth};
+	return 1 if succeeds($x, $y);
 	return $x->{after}{anew} && !saw($y, $birth) && !($y->{after}{anew} && later($y->{after}{birth}, $birth));
 }
 
@@ -205,12 +215,28 @@ sub leak
 
 # --- the winner of every row ---------------------------------------------------------------
 
+# Those of a key's writes that were made to its last row; none if that has got another key.  What
+# an insert has seen without finding a tombstone is forgotten.
+sub of_last_row
+{
+	my (@writes) = @_;
+	my @firsts = reverse grep { $_->{op} eq 'I' && !%{ $_->{after}{d} } } @writes;
+	my $counts = sub { my ($w) = @_; return !any { $_ != $w && saw($_, $w->{dot}) } @firsts };
+	my $top = first { $counts->($_) } sort { $b->{after}{tenure} <=> $a->{after}{tenure} } @writes;
+	my $tenure = $top ? $top->{after}{tenure} : 0;
+	my @own = grep { $_->{after}{tenure} == $tenure } @writes;
+	my $left = max(0, map { $_->{after}{left} } grep { $_->{after}{left} && $counts->($_) } @own);
+	return @own if !$left;
+	return if any { max(0, values %{ $_->{after}{e} }) > $tenure && $counts->($_) } @own;
+	return (any { $_->{op} eq 'I' && $_->{dot}[1] > $left } @own) ? @own : ();
+}
+
 # Is a row with these writes there, and with which values?  By the rules of
 # the documentation:
 #   column: each column has the value of the write with the largest dot among
 #           those that wrote it (an insert writes all);
 #   row:    all columns are of the insert or update with the largest dot;
-#   lww:            there unless the largest dot of all is a delete's;
+#   lww:            there unless the largest dot of its own writes is a delete's;
 #   update_wins:    there if some write was seen by no delete;
 #   delete_wins:    there if an insert has seen every delete; if that insert
 #                   began the row anew, by the writes that have seen it.
@@ -218,6 +244,7 @@ sub expected_row
 {
 	my ($table, @writes) = @_;
 	my (%best, %cols, $last, $birth);
+	@writes = of_last_row(@writes);
 	my @inserts = grep { $_->{op} eq 'I' } @writes;
 	for my $x (grep { $_->{after}{anew} } @inserts)
 	{
@@ -536,7 +563,7 @@ sub shows
 		# deleted, by this write or over it
 		return 1 if $w->{op} eq 'D';
 		my $strict = $h->{tables}{ $w->{table} }{on_delete} ne 'delete_wins';
-		return scalar grep { !$strict || later($_->{dot}, $w->{dot}) } @$deletes;
+		return scalar grep { !$strict || later($_->{dot}, $w->{dot}) || $_->{after}{left} || succeeds($_, $w) } @$deletes;
 	}
 	if ($w->{op} eq 'D')
 	{
@@ -546,7 +573,7 @@ sub shows
 		for my $c (keys %$row)
 		{
 			my $x = $by_token->{ join "\t", $w->{table}, $w->{key}, $c, $row->{$c} };
-			return 1 if $x && later($x->{dot}, $w->{dot});
+			return 1 if $x && newer($x, $w);
 		}
 		return 0;
 	}
@@ -569,7 +596,7 @@ sub row_is_later
 	for my $c (keys %$row)
 	{
 		my $x = $by_token->{ join "\t", $w->{table}, $w->{key}, $c, $row->{$c} };
-		return 1 if $x && ($x == $w || later($x->{dot}, $w->{dot}));
+		return 1 if $x && ($x == $w || later($x->{dot}, $w->{dot}) || succeeds($x, $w));
 	}
 	return 0;
 }

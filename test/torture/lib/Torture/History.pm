@@ -36,10 +36,11 @@ sub line
 sub parse_state
 {
 	my ($text) = @_;
-	my %s = (vc => {}, w => {}, d => {}, o => {}, e => {}, units => {});
+	my %s = (vc => {}, w => {}, d => {}, o => {}, e => {}, units => {}, tenure => 0, left => 0);
 	return \%s if !defined $text || $text eq '-';
 	$s{vc} = parse_clock($1) if $text =~ /^(\{[^}]*\})/;
 	($s{anew}, $s{birth}) = (defined $1, [ $2, $3 ]) if $text =~ / birth (anew )?(\S+):(\d+)/;
+	$s{$1} = $2 while $text =~ / (tenure|left) (\d+)/g;
 	$s{units} = { $text =~ / (\w+)=(\S+)/g };
 	$s{$1} = parse_clock($2) while $text =~ / ([wdoe]) (\{[^}]*\})/g;
 	return \%s;
@@ -110,6 +111,10 @@ my %reader = (
 			cols => parse_columns(@cols) };
 		my $clock = $op eq 'D' && %{ $w->{after}{d} } ? $w->{after}{d} : $w->{after}{vc};
 		$w->{dot} = [ $replica, $clock->{$replica} // 0 ];
+
+		# the marks of a changed key follow its insert
+		$w->{dot} = $w->{after}{birth}
+		  if $op eq 'I' && $w->{after}{birth} && ($h->{tables}{$table}{kind} // '') eq 'rows';
 		push @{ $h->{writes} }, $w;
 		push @{ $h->txn($txn)->{writes} }, $w;
 	},
