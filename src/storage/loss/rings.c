@@ -33,6 +33,7 @@
 #include "storage/loss/foreign_keys.h"
 #include "storage/loss/rings.h"
 #include "storage/rows/rowscan.h"
+#include "storage/table/relcache.h"
 #include "storage/table/relrow.h"
 #include "utils/hsearch.h"
 #include "utils/lsyscache.h"

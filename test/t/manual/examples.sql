@@ -38,6 +38,8 @@ CREATE TABLE address (id int PRIMARY KEY, mail text UNIQUE);
 CREATE TABLE member (id int PRIMARY KEY, address int REFERENCES address);
 CREATE TABLE log (id int PRIMARY KEY, address int);
 CREATE TABLE person (id int PRIMARY KEY, name text);
+CREATE TABLE comment (id int PRIMARY KEY, ticket int REFERENCES ticket (number));
+CREATE TABLE folder (id int PRIMARY KEY, parent int REFERENCES folder);
 
 -- queues.md
 CREATE FUNCTION send_digest() RETURNS int RETURN 1;
