@@ -14,7 +14,7 @@ CORE_OBJS := $(patsubst %.c,%.o,$(shell perl ../../make/units.pl $(B)/units $(CO
 OBJS = $(CORE_OBJS) $(patsubst %.c,$(B)/%.o,$(SIM))
 
 SMALL = $(B)/migrate $(B)/tables $(B)/copies $(B)/key_barrier $(B)/contention $(B)/wall_clock \
-	$(B)/census $(B)/bulk_copy $(B)/group_id $(B)/id_shares $(B)/id_values $(B)/turns $(B)/migrations \
+	$(B)/census $(B)/bulk_copy $(B)/group_id $(B)/id_shares $(B)/id_values $(B)/assignments $(B)/turns $(B)/migrations \
 	$(B)/polls $(B)/batches $(B)/founding $(B)/fanout $(B)/merges $(B)/scale $(B)/branches $(B)/crossing \
 	$(B)/moves $(B)/reloads $(B)/truncations $(B)/leader
 
@@ -75,6 +75,7 @@ run_truncations = $(B)/truncations -n $(call by_tier,4000,100000)
 run_leader = $(B)/leader -n $(call by_tier,10000,500000)
 run_moves = $(B)/moves -n $(call by_tier,4000,100000)
 run_id_shares = $(B)/id_shares -n 2000
+run_assignments = $(B)/assignments -n 2000
 run_id_values = $(B)/id_values -n 500
 run_majority = $(B)/majority -n $(call by_tier,6,100)
 run_branches = $(B)/branches -n $(call by_tier,600,20000)
@@ -86,7 +87,7 @@ run_sanitized = ASAN_OPTIONS=detect_leaks=0:log_path=$(B)-san/log $(B)-san/sim -
 	{ cat $(B)-san/log.*; false; }
 
 SHORT_RUNS = faults narrow forgotten again cut fetch migrate tables copies key_barrier contention wall_clock \
-	census bulk_copy mended group_id id_shares id_values majority turns migrations polls batches \
+	census bulk_copy mended group_id id_shares id_values assignments majority turns migrations polls batches \
 	founding fanout passive tenures merges long_merges branches crossing moves reloads truncations leader
 by_tier = $(if $(filter check-short,$(MAKECMDGOALS)),$(1),$(2))
 

@@ -93,6 +93,8 @@ typedef struct CvgLocalWrite
 	int			ncells;
 	CvgSlice	undone;			/* of a marked delete */
 	bool		leaves;			/* a delete gives the row another key; 2.0.0 cannot read that */
+	const uint32 *marks;		/* further units of an update, which no column has */
+	int			nmarks;
 } CvgLocalWrite;
 
 /*

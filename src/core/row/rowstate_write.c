@@ -261,6 +261,9 @@ update_row(CvgRowParts *parts, CvgRowDot dot, const CvgLocalWrite *write, CvgSli
 	Assert(!write->marked || (write->nunits == 0 && write->ncells == 0));
 	if (!write->marked)
 		parts->replicas[dot.replica].w = dot.stamp;
+	Assert(write->nmarks <= write->nunits);
+	for (int i = 0; i < write->nmarks; i++)
+		cvg_row_enter_unit(parts, write->marks[i], write->nmarks - i)->dot = dot;
 	for (int i = 0; i < write->nunits; i++)
 	{
 		uint32		unit = write->units[i];

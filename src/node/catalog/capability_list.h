@@ -38,3 +38,6 @@ CVG_CAPABILITY(CVG_CAP_WAITING_CHILDREN, 2, 1)
 
 /* row states of version 2, and the marks of a move in a table that is not split */
 CVG_CAPABILITY(CVG_CAP_TENURES, 2, 1)
+
+/* an update writes a column that it sets to the value it had (core/row/assignments.h) */
+CVG_CAPABILITY(CVG_CAP_ASSIGNMENTS, 2, 1)

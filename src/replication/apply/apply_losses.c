@@ -8,7 +8,7 @@
  * (node/catalog/losses.h), which stays until a user acknowledges it.  The dots of the two row
  * states say exactly which writes were concurrent.  Types, constraints and values decide the rest
  * (storage/loss/column_roles.h), and names never do.  Equal values are no loss unless they are
- * quantities: two nodes that each take one from 10 both write 9.
+ * quantities that have changed: two nodes that each take one from 10 both write 9.
  *
  * apply_conflict.c calls cvg_losses_of_conflict() for each conflict.  Some losses show only in two
  * changes of one transaction together.  So changes leave *traces*, and apply_row.c calls
@@ -28,6 +28,7 @@
  */
 #include "node/compat.h"
 
+#include "core/row/assignments.h"
 #include "core/row/move_marks.h"
 #include "node/backend/varlena.h"
 #include "node/catalog/losses.h"
@@ -381,6 +382,14 @@ was_raised(const ConflictContext *j, const ColumnValue *here, const ColumnValue 
 		t != NULL && !t->has_removed && (t->has_inserted || !t->has_updated);
 }
 
+/* May both nodes have changed a column, rather than set it to the value that it had? */
+static bool
+both_changed(const ConflictContext *j, int column)
+{
+	return cvg_changes_coincide(j->here.state, j->there.state,
+								j->rel->units[j->rel->columns[column].unit], j->w->at.is_insert);
+}
+
 /*
  * Is it a loss that both nodes have written this same value?  It is for a quantity, since two
  * changes may then count as one, unless both have run the same migration.  If both have inserted
@@ -390,6 +399,7 @@ static bool
 same_value_is_loss(const ConflictContext *j, int column, const char *value, bool inserted)
 {
 	return value != NULL && is_quantity(j, column) && !j->w->ap->twin_entry &&
+		both_changed(j, column) &&
 		(!inserted ||
 		 (strcmp(value, "1") == 0 &&
 		  cvg_column_was_miscounted(j->loss.relid,
@@ -426,7 +436,7 @@ trace_drawn_number(const ConflictContext *j, int column, const ColumnValue *here
 	CvgLoss		loss;
 
 	if (!cvg_type_is_integer(cvg_conflict_attribute(j, column)->atttypid) ||
-		!is_quantity(j, column) ||
+		!is_quantity(j, column) || !both_changed(j, column) ||
 		(j->here.state.len > 0 && cvg_rowstate_knows_unit(j->there.state, j->here.state, unit)))
 		return;
 	loss = loss_of_value(j, column, here, there);

@@ -274,7 +274,10 @@ cvg_capture(Relation relation, TupleTableSlot *oldslot, TupleTableSlot *newslot)
 		oldslot = NULL;
 	}
 	if (oldslot != NULL)
+	{
+		w.statement = cvg_updating_statement(newslot);
 		(void) capture_written(&w, oldslot, newslot);
+	}
 	else if (newslot != NULL)
 	{
 		cvg_key_arrives(&w, newslot);

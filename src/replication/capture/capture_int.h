@@ -27,6 +27,9 @@
 #include "storage/table/relrow.h"
 #include "storage/tombstone/tombstone.h"
 
+/* A SET list of a running statement (set_lists.c). */
+typedef struct CvgSetList CvgSetList;
+
 /* A table that this transaction writes to. */
 typedef struct CvgWriter
 {
@@ -39,6 +42,7 @@ typedef struct CvgWriter
 	bool		is_wholesale;	/* all rows of the table are captured, as by TRUNCATE */
 	const CvgLineage *lineage;	/* of the row, if this delete or insert is half of a move */
 	CvgLeaving	leaving;		/* why the row is deleted */
+	CvgSetList *statement;		/* from cvg_updating_statement(), or NULL */
 } CvgWriter;
 
 /* Return the replica id under which this node writes. */
@@ -198,6 +202,27 @@ extern bool cvg_has_counters(const CvgRel *rel);
 /* Return the new row of an update with the values that were assigned to those counters. */
 extern TupleTableSlot *cvg_counts_as_assigned(const CvgWriter *w, TupleTableSlot *oldslot,
 											  TupleTableSlot *newslot);
+
+/* --- set_lists.c --- */
+
+/* Before a query is planned, note in one of its SET lists which entries read their own column. */
+extern void cvg_label_set_list(const Query *query, List *targets);
+
+/* Call this when the executor has started a statement that writes. */
+extern void cvg_note_set_lists(const ModifyTableState *node);
+
+/*
+ * Return the running statement that has updated a row to this stored version, or with NULL the one
+ * that is about to update a row.  May return NULL if it writes only what differs.
+ */
+extern CvgSetList *cvg_updating_statement(TupleTableSlot *written);
+
+/*
+ * Set written[] for the units that w->statement writes although their values stay the same.  It is
+ * indexed like CvgRel.units, and true for those that differ.  Stores up to CVG_MAX_ASSIGNMENTS
+ * marks for them, and returns their number (core/row/assignments.h).
+ */
+extern int	cvg_add_assigned_units(const CvgWriter *w, bool *written, uint32 *marks);
 
 /* --- upserts.c --- */
 

@@ -32,6 +32,7 @@
 #include "nodes/nodeFuncs.h"
 #include "optimizer/planner.h"
 #include "parser/parsetree.h"
+#include "replication/capture/capture_int.h"
 #include "steps.h"
 #include "storage/log/xactlog.h"
 #include "storage/merge/crdt_column.h"
@@ -151,13 +152,14 @@ copied_function(void)
 
 /*
  * Wrap each assignment in "targets" that copies a CRDT column of another row in a call of
- * converge.copied().
+ * converge.copied().  Also have the list labeled for set_lists.c.
  */
 static void
 mark_copies(Query *query, List *targets)
 {
 	Oid			function = InvalidOid;
 
+	cvg_label_set_list(query, targets);
 	foreach_node(TargetEntry, entry, targets)
 	{
 		Oid			type;

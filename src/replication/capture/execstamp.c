@@ -147,6 +147,7 @@ take_over_node(PlanState *node)
 	if (node == NULL || !IsA(node, ModifyTableState))
 		return;
 	cvg_note_upsert(mtstate);
+	cvg_note_set_lists(mtstate);
 	if (mtstate->operation == CMD_INSERT || (mtstate->mt_merge_subcommands & MERGE_INSERT) != 0)
 		cvg_note_insert_into(mtstate->rootResultRelInfo->ri_RelationDesc,
 							 node->state->es_plannedstmt->hasModifyingCTE);

@@ -114,6 +114,8 @@ stamp_row(Relation relation, CvgRel *rel, TupleTableSlot *oldslot, TupleTableSlo
 	/* all nodes identify a row by its key, so a change of the key is a delete and an insert */
 	if (oldslot != NULL && cvg_key_changed(rel, oldslot, newslot))
 		oldslot = NULL;
+	if (oldslot != NULL && rel->state_attnum != 0)
+		w.statement = cvg_updating_statement(NULL);
 
 	/* state_attnum is 0 if the states are outside the table */
 	if (rel->state_attnum == 0)

@@ -14,6 +14,7 @@
 
 #include "access/htup_details.h"
 #include "access/tableam.h"
+#include "core/row/assignments.h"
 #include "node/backend/errors.h"
 #include "node/backend/scope.h"
 #include "node/catalog/meta.h"
@@ -265,16 +266,10 @@ cvg_write_delete(const CvgWriter *w, CvgSlice old, TupleTableSlot *slot)
 	return write_state(w, &write, cvg_write_marks(w, old));
 }
 
-/*
- * Store in "units" the ids of the units that have a changed column, in ascending order, and return
- * their number.
- */
-static int
-changed_units(CvgRel *rel, TupleTableSlot *oldslot, TupleTableSlot *newslot, uint32 *units)
+/* Set changed[], which is indexed like rel->units, for the units that have a changed column. */
+static void
+find_changed_units(CvgRel *rel, TupleTableSlot *oldslot, TupleTableSlot *newslot, bool *changed)
 {
-	bool		changed[CVG_MAX_UNITS];
-	int			n = 0;
-
 	memset(changed, false, rel->nunits * sizeof(bool));
 	for (int i = 0; i < rel->desc->ncolumns; i++)
 	{
@@ -283,12 +278,6 @@ changed_units(CvgRel *rel, TupleTableSlot *oldslot, TupleTableSlot *newslot, uin
 		if (col->unit >= 0 && !changed[col->unit])
 			changed[col->unit] = !cvg_slot_same(oldslot, newslot, col->attnum);
 	}
-	for (int i = 0; i < rel->nunits; i++)
-	{
-		if (changed[i])
-			units[n++] = rel->units[i];
-	}
-	return n;
 }
 
 /*
@@ -300,8 +289,18 @@ cvg_write_update(const CvgWriter *w, CvgSlice old, TupleTableSlot *oldslot, Tupl
 				 TupleTableSlot *shown, CvgReplaced *replaced)
 {
 	uint32		units[CVG_MAX_UNITS];
-	CvgLocalWrite write = {CVG_OP_UPDATE, false, units,
-						   changed_units(w->rel, oldslot, newslot, units)};
+	uint32		marks[CVG_MAX_ASSIGNMENTS];
+	bool		written[CVG_MAX_UNITS];
+	CvgLocalWrite write = {CVG_OP_UPDATE, false, units, .marks = marks};
+
+	find_changed_units(w->rel, oldslot, newslot, written);
+	if (w->statement != NULL)
+		write.nmarks = cvg_add_assigned_units(w, written, marks);
+	for (int i = 0; i < w->rel->nunits; i++)
+	{
+		if (written[i])
+			units[write.nunits++] = w->rel->units[i];
+	}
 
 	/* a rewrite (rewrite_row.c) also writes units whose values stay the same */
 	if (cvg_rewriting.mode != CVG_REWRITE_NONE)

@@ -128,6 +128,8 @@ typedef struct CvgRel
 	const struct CvgTruncation *truncation; /* private to truncated_changes.c */
 	struct CvgGuards *guards;	/* private to guarded.c */
 	uint64		guards_version;
+	bool		knows_claimed;	/* private to set_lists.c: is the next field complete? */
+	Bitmapset  *claimed;		/* the attributes of unique indexes and exclusion constraints */
 	List	   *sources;		/* private: syscache hashes of the schemas and types it names */
 	List	   *row_types;		/* private: the relations that define its composite types */
 	MemoryContext mcxt;			/* private */
