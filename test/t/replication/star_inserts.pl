@@ -35,7 +35,8 @@ my $fill = q{INSERT INTO staging VALUES (1, 'tea'), (2, 'rum');
 $one->sql($fill);
 my $plain = "CREATE TEMP TABLE staging (id int, name text);
 	CREATE TEMP TABLE grown (id int, name text, status text); $fill";
-my $show = 'TABLE item ORDER BY id; SELECT id, name, status FROM log ORDER BY id';
+my $show = 'SELECT id, name, status, note, n, more FROM item ORDER BY id;
+	SELECT id, name, status FROM log ORDER BY id';
 
 sub same_ok
 {
