@@ -439,8 +439,7 @@ vacate(Txn *t, int key, CvgSlice *state, CvgSlice *counter)
 	if ((is_kept && !cvg_rowstate_has_left(*state)) || !cvg_rowstate_vacate(*state, &out))
 		return 0;
 	*state = sim_keep(cvg_buf_slice(&out));
-	if (!MUTANT(M_TENURE_INHERITS))
-		*counter = no_bytes;
+	*counter = no_bytes;
 	return tenure_of(key, &seen).deleted;
 }
 

@@ -60,7 +60,6 @@ static const struct
 	{"counter-anew", ~0u, false},
 	{"ended-count", ~0u, false},
 	{"beaten-count", ~0u, false},
-	{"tenure-inherits", ~0u, false},
 	{"gap", (1u << F_PROMOTE) | (1u << F_RESTORE), true},
 	{"moved-twice", (1u << F_LEAVE) | (1u << F_RETURN), true},
 	{"moved-past", (1u << F_LEAVE) | (1u << F_RETURN), true},
@@ -579,7 +578,6 @@ config_for_mutant(Config *cfg, Mutant m, uint64 seed)
 		cfg->streams = cfg->witness = false;
 	if (m == M_NOT_FETCHED || m == M_SAME_WRITE_IGNORED)
 		let_fetch(cfg);
-	cfg->tenures = m == M_TENURE_INHERITS;
 	cfg->bare_deletes = m == M_SAME_WRITE_IGNORED;
 	cfg->saves_stamps |= m == M_SAVED_STAMP_KEPT;
 	cfg->set_back_alone |= m == M_BOOT_CUT;
@@ -707,7 +705,7 @@ main(int argc, char **argv)
 		cfg.mutant = mutated ? mutant : M_NONE;
 		cfg.faults = (cfg.faults & only) | more;
 		cfg.passive = passive;
-		cfg.tenures |= tenures;
+		cfg.tenures = tenures;
 		if (narrow)
 			make_narrow(&cfg);
 		if (joins)

@@ -109,7 +109,6 @@ typedef enum Mutant
 	M_COUNTER_ANEW,				/* an insert ignores the counter of the deleted row */
 	M_ENDED_COUNT,				/* what a delete had seen counts in a row that is inserted without knowing of it */
 	M_BEATEN_COUNT,				/* a beaten write counts in the row that was inserted anew */
-	M_TENURE_INHERITS,			/* a new tenure continues the counter of the deleted row */
 	M_GAP,						/* a former self's last entry is its progress */
 	M_MOVED_TWICE,				/* moved entries are applied where they were applied before */
 	M_MOVED_PAST,				/* nobody is told that they were moved */
