@@ -15,6 +15,7 @@
 #include "node/compat.h"
 
 #include "api/mend/acting.h"
+#include "core/base/base.h"
 #include "storage/rows/row_texts.h"
 #include "utils/jsonb.h"
 

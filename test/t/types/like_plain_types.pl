@@ -358,8 +358,7 @@ for my $case (
 like(
 	(   $a->try(
 			q{BEGIN; DELETE FROM own WHERE id = 3;
-			INSERT INTO own (id, s) VALUES (3, '{b,c}'); COMMIT})
-	)[2],
+			INSERT INTO own (id, s) VALUES (3, '{b,c}'); COMMIT}))[2],
 	qr/WARNING:  column "s" was merged.*\n.*keeps the content of a deleted row/,
 	'a row that cannot start over says so');
 is($a->sql('SELECT s::text[] FROM own WHERE id = 3'),
