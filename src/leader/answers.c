@@ -36,26 +36,6 @@
 
 #define LOOK_MS		50
 
-/* Raise the error that a key of the request is missing or invalid. */
-pg_noreturn static void
-report_invalid(const char *key)
-{
-	ereport(ERROR,
-			(errcode(ERRCODE_PROTOCOL_VIOLATION), errmsg("invalid request about the leader"),
-			 errdetail("Key \"%s\" is missing or invalid.", key)));
-}
-
-/* Return the value of a key in a JSON object as text.  Raises an error if it is missing. */
-static char *
-required(const char *object, const char *key)
-{
-	char	   *value = cvg_json_get(object, key);
-
-	if (value == NULL)
-		report_invalid(key);
-	return value;
-}
-
 /*
  * Wait until this node has applied the entries of a clock.  Returns false if that takes too long.
  */
@@ -84,15 +64,15 @@ await_clock(CvgDb *db, CvgSlice clock, int limit_ms)
 static char *
 catch_up(CvgDb *db, const char *leader, const char *arguments)
 {
-	char	   *hex = required(arguments, "clock");
+	char	   *hex = cvg_json_required(arguments, "clock");
 	char	   *bytes = palloc(strlen(hex) / 2 + 1);
 	CvgSlice	clock = cvg_slice(bytes, hex_decode(hex, strlen(hex), bytes));
 	char	   *positions = cvg_json_get(arguments, "sequences");
 	CvgError	error;
 
 	if (cvg_vclock_validate(clock, &error) != CVG_OK)
-		report_invalid("clock");
-	if (!await_clock(db, clock, pg_strtoint32(required(arguments, "limit_ms"))))
+		cvg_json_report_invalid("clock");
+	if (!await_clock(db, clock, pg_strtoint32(cvg_json_required(arguments, "limit_ms"))))
 		return psprintf("Node \"%s\" does not catch up with node \"%s\".", db->node_name, leader);
 	if (positions != NULL)
 	{
@@ -109,8 +89,8 @@ catch_up(CvgDb *db, const char *leader, const char *arguments)
 static char *
 await_appointment(CvgDb *db, const char *arguments)
 {
-	CvgAppointment ours = {.term = pg_strtoint64(required(arguments, "term")),
-						   .at = pg_strtoint64(required(arguments, "at"))};
+	CvgAppointment ours = {.term = pg_strtoint64(cvg_json_required(arguments, "term")),
+						   .at = pg_strtoint64(cvg_json_required(arguments, "at"))};
 
 	strlcpy(ours.leader, db->node_name, sizeof(ours.leader));
 	return cvg_await_serving(db, &ours);
@@ -127,11 +107,11 @@ CVG_FUNCTION(lead)
 
 	cvg_check_peer("lead");
 	request = cvg_peer_text(cvg_datum_slice(PG_GETARG_DATUM(0)));
-	action = required(request, "action");
-	arguments = required(request, "arguments");
-	cvg_check_caller_name(required(request, "name"), NULL);
+	action = cvg_json_required(request, "action");
+	arguments = cvg_json_required(request, "arguments");
+	cvg_check_caller_name(cvg_json_required(request, "name"), NULL);
 	cvg_await_members(db);
-	cvg_check_admitted(db, required(request, "name"));
+	cvg_check_admitted(db, cvg_json_required(request, "name"));
 	cvg_smart_stop_mark();
 	if (strcmp(action, "order") == 0)
 	{
@@ -141,14 +121,14 @@ CVG_FUNCTION(lead)
 		cvg_lead_order(fcinfo, &order);
 	}
 	else if (strcmp(action, "check") == 0)
-		problem = cvg_successor_problem(db, required(arguments, "roles"),
+		problem = cvg_successor_problem(db, cvg_json_required(arguments, "roles"),
 										cvg_json_is(arguments, "failover", "true"));
 	else if (strcmp(action, "catch_up") == 0)
-		problem = catch_up(db, required(request, "name"), arguments);
+		problem = catch_up(db, cvg_json_required(request, "name"), arguments);
 	else if (strcmp(action, "await") == 0)
 		problem = await_appointment(db, arguments);
 	else
-		report_invalid("action");
+		cvg_json_report_invalid("action");
 	PG_RETURN_DATUM(cvg_varlena_copy(cvg_slice_cstring(
 		cvg_trusted_text("SELECT jsonb_build_object('problem', $1)", "s", problem))));
 }

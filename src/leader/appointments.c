@@ -208,6 +208,14 @@ cvg_lead_reason(CvgLeadVerdict verdict, const CvgLeadFacts *facts)
 }
 
 void
+cvg_report_cannot_lead(const char *name, int sqlerrcode, const char *reason, const char *hint)
+{
+	ereport(ERROR,
+			(errcode(sqlerrcode), errmsg("cannot make node \"%s\" the leader", name),
+			 errdetail_internal("%s", reason), errhint("%s", hint)));
+}
+
+void
 cvg_report_not_serving(const char *name, const char *reason)
 {
 	ereport(ERROR,

@@ -33,11 +33,9 @@ await_fitness(CvgDb *db, CvgLeadFacts *facts)
 	for (cvg_lead_reread(db, facts); !facts->is_fit; cvg_lead_reread(db, facts))
 	{
 		if (!cvg_db_lead_unlocked(db)->is_member || cvg_has_passed(began, cvg_boot_clock(), FIT_MS))
-			ereport(ERROR,
-					(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-					 errmsg("cannot make node \"%s\" the leader", db->node_name),
-					 errdetail("It is no member, or is catching up after a restore."),
-					 errhint("See converge.check().")));
+			cvg_report_cannot_lead(db->node_name, ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE,
+								   "It is no member, or is catching up after a restore.",
+								   "See converge.check().");
 		(void) cvg_wait_latch(LOOK_MS, CVG_WAIT_LEADER);
 	}
 }
@@ -92,12 +90,10 @@ prepare(CvgDb *db, const CvgLeadOrder *order, CvgAppointment *next)
 		question.result != CVG_ASK_TAKEN)
 		return false;
 	if (question.result == CVG_ASK_HELD)
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_IN_USE),
-				 errmsg("cannot make node \"%s\" the leader", db->node_name),
-				 errdetail("Node \"%s\" still renews its lease with the voters, so it is running.",
-						   question.lease.holder.node_name),
-				 errhint("Restore the connection to that node, or stop it.")));
+		cvg_report_cannot_lead(db->node_name, ERRCODE_OBJECT_IN_USE,
+							   psprintf("Node \"%s\" still renews its lease with the voters, so it "
+										"is running.", question.lease.holder.node_name),
+							   "Restore the connection to that node, or stop it.");
 	if (question.result != CVG_ASK_TAKEN && failover > 0)
 	{
 		ereport(NOTICE,

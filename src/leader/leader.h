@@ -49,6 +49,10 @@ extern void cvg_lead_unlock(void);
 /* Return a sentence on why this node does not serve, or NULL if it does. */
 extern char *cvg_lead_reason(CvgLeadVerdict verdict, const CvgLeadFacts *facts);
 
+/* Raise the error that a node cannot become the leader, and that nothing has changed. */
+pg_noreturn extern void cvg_report_cannot_lead(const char *name, int sqlerrcode, const char *reason,
+											   const char *hint);
+
 /* Raise the error that a node was appointed, but does not serve for this reason. */
 pg_noreturn extern void cvg_report_not_serving(const char *name, const char *reason);
 

@@ -148,10 +148,8 @@ check_order(CvgDb *db, const CvgLeadOrder *order)
 						cvg_release_name(cvg_release_with(CVG_CAP_LEADER))),
 				 errdetail("Node \"%s\" has not been upgraded.", laggard)));
 	if (problem != NULL)
-		ereport(ERROR,
-				(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-				 errmsg("cannot make node \"%s\" the leader", order->successor),
-				 errdetail_internal("%s", problem), errhint("See the view converge.nodes.")));
+		cvg_report_cannot_lead(order->successor, ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE, problem,
+							   "See the view converge.nodes.");
 }
 
 /* Raise the error that no leader has carried out an order, for this reason. */

@@ -53,11 +53,8 @@ typedef struct Switchover
 pg_noreturn static void
 give_up(const Switchover *s, const char *problem)
 {
-	ereport(ERROR,
-			(errcode(ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE),
-			 errmsg("cannot make node \"%s\" the leader", s->successor),
-			 errdetail_internal("%s", problem),
-			 errhint("See converge.check() on that node.")));
+	cvg_report_cannot_lead(s->successor, ERRCODE_OBJECT_NOT_IN_PREREQUISITE_STATE, problem,
+						   "See converge.check() on that node.");
 }
 
 /* A request to the successor. */
@@ -230,7 +227,8 @@ prepare(Switchover *s, bool needs_lease)
 		before = took;
 		catch_up(s, NULL, (int) Max(CATCH_UP_MS - (now - began) / 1000, 0));
 		took = (cvg_boot_clock() - now) / 1000;
-	} while (took > NEAR_MS && (took < before - NEAR_MS || took > DRAIN_MS / 2));
+	} while (took > NEAR_MS && (took < before - NEAR_MS || took > DRAIN_MS / 2) &&
+			 !cvg_has_passed(began, cvg_boot_clock(), CATCH_UP_MS));
 }
 
 /*

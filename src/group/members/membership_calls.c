@@ -278,36 +278,6 @@ cvg_roster_exchange(CvgConn *conn, CvgDb *db, const char *peer, CvgRosters *rost
  * ----------------------------------------------------------------
  */
 
-/* Raise the error that a key of the request is missing or invalid. */
-pg_noreturn static void
-report_invalid_request(const char *key)
-{
-	ereport(ERROR,
-			(errcode(ERRCODE_PROTOCOL_VIOLATION),
-			 errmsg("invalid membership request"),
-			 errdetail("Key \"%s\" is missing or invalid.", key)));
-}
-
-/* Return the value of a key in a JSON object as text.  Raises an error if it is missing or null. */
-static char *
-required(const char *request, const char *key)
-{
-	char	   *value = cvg_json_get(request, key);
-
-	if (value == NULL)
-		report_invalid_request(key);
-	return value;
-}
-
-/* Does a JSON object have this key with the value true? */
-static bool
-is_true(const char *request, const char *key)
-{
-	char	   *value = cvg_json_get(request, key);
-
-	return value != NULL && strcmp(value, "true") == 0;
-}
-
 /*
  * Return a JSON object that says for each known member whether it is forgotten.  Takes CvgDb.lock.
  */
@@ -460,7 +430,8 @@ check_leads_back(CvgDb *db, const char *name, const char *conninfo, const char *
 		error->detail != NULL ? error->detail :
 										error->message;
 
-	if (answer != NULL && strcmp(required(answer, "database"), required(request, "database")) == 0)
+	if (answer != NULL &&
+		strcmp(cvg_json_required(answer, "database"), cvg_json_required(request, "database")) == 0)
 		return;
 	if (answer == NULL && cvg_conninfo_inbound_role(conninfo, role))
 	{
@@ -500,22 +471,23 @@ admit(CvgDb *db, const char *name, const char *request)
 	cvg_check_not_refused(name);
 	if (known != CVG_NAME_OF_MEMBER)
 		cvg_check_newcomer_release(db, name, cvg_json_get(request, "release"));
-	if (cvg_caller_branch() != NULL && is_true(request, "witness"))
+	if (cvg_caller_branch() != NULL && cvg_json_is(request, "witness", "true"))
 		cvg_report_branch_denied(name, "be a witness");
 	if (cvg_caller_branch() != NULL && conninfo == NULL && known != CVG_NAME_FORGOTTEN)
 		cvg_report_branch_denied(name, "add itself to converge.peers");
 	if (known == CVG_NAME_FORGOTTEN ||
-		(known == CVG_NAME_OF_MEMBER && conninfo == NULL && !is_true(request, "joining")))
+		(known == CVG_NAME_OF_MEMBER && conninfo == NULL &&
+		 !cvg_json_is(request, "joining", "true")))
 		report_name_taken(name, known == CVG_NAME_FORGOTTEN, NULL);
 	if (known != CVG_NAME_OF_MEMBER)
 		cvg_check_group_may_grow(db, name);
-	if (conninfo == NULL && is_true(request, "inbound"))
+	if (conninfo == NULL && cvg_json_is(request, "inbound", "true"))
 		cvg_report_inbound_unlisted(name);
 	if (conninfo == NULL)
 		conninfo = agreed_conninfo(db, name,
 								   location != NULL ? cvg_conninfo_location(location) : NULL);
 	check_leads_back(db, name, conninfo, request);
-	if (is_true(request, "dry_run"))
+	if (cvg_json_is(request, "dry_run", "true"))
 		return;
 
 	/* check again under the lock, since another node may be joining under the same name */
@@ -524,7 +496,7 @@ admit(CvgDb *db, const char *name, const char *request)
 		report_name_taken(name, false, NULL);
 	if (listed == NULL)
 		cvg_peer_list_set(name, conninfo);
-	cvg_roster_expect(name, is_true(request, "witness"));
+	cvg_roster_expect(name, cvg_json_is(request, "witness", "true"));
 	cvg_roster_note_listed(name);
 }
 
@@ -578,11 +550,11 @@ learn_location(CvgDb *db, const char *name, const char *told)
 static void
 forget_member(CvgDb *db, const char *name, const char *request)
 {
-	char	   *replica_id = required(request, "replica_id");
-	int64		last_seq = pg_strtoint64(required(request, "last_seq"));
+	char	   *replica_id = cvg_json_required(request, "replica_id");
+	int64		last_seq = pg_strtoint64(cvg_json_required(request, "last_seq"));
 
 	if (!cvg_is_incarnation(cvg_slice_cstring(replica_id), cvg_slice_cstring(name)))
-		report_invalid_request("replica_id");
+		cvg_json_report_invalid("replica_id");
 	if (cvg_intake_progress(cvg_slice_cstring(replica_id), db) < last_seq &&
 		!cvg_standing(db)->witness)
 		ereport(ERROR,
@@ -607,19 +579,20 @@ forget_member(CvgDb *db, const char *name, const char *request)
 static char *
 reserve(CvgDb *db, const char *name, const char *request)
 {
-	int			number = pg_strtoint32(required(request, "number"));
-	int			total = pg_strtoint32(required(request, "total"));
+	int			number = pg_strtoint32(cvg_json_required(request, "number"));
+	int			total = pg_strtoint32(cvg_json_required(request, "total"));
 	bool		granted;
 
 	if (number < 1 || number > total)
-		report_invalid_request("number");
+		cvg_json_report_invalid("number");
 	if (cvg_node_is_branch(name))
 		granted = cvg_share_range_has(enforced_range(), number) &&
 			cvg_branch_may_reserve(db, name, number, total);
 	else
-		granted = cvg_share_range_has(enforced_range(), number) || is_true(request, "moving");
+		granted = cvg_share_range_has(enforced_range(), number) ||
+			cvg_json_is(request, "moving", "true");
 	granted = granted &&
-		cvg_roster_reserve(name, number, total, pg_strtoint64(required(request, "stamp")));
+		cvg_roster_reserve(name, number, total, pg_strtoint64(cvg_json_required(request, "stamp")));
 	return with_field(cvg_own_view(db), "granted", granted ? "true" : "false");
 }
 
@@ -632,23 +605,23 @@ reserve(CvgDb *db, const char *name, const char *request)
 static char *
 forward(CvgDb *db, const char *request)
 {
-	List	   *route = cvg_json_elements(required(request, "route"));
+	List	   *route = cvg_json_elements(cvg_json_required(request, "route"));
 	char	   *next = route != NIL ? cvg_json_unquote(linitial(route)) : NULL;
 	char	   *conninfo = next != NULL ? cvg_peer_list_find(next) : NULL;
-	char	   *passed = required(request, "request");
+	char	   *passed = cvg_json_required(request, "request");
 
 	if (conninfo == NULL || list_length(route) > CVG_MAX_HOPS || cvg_node_is_branch(next))
-		report_invalid_request("route");
+		cvg_json_report_invalid("route");
 	if (cvg_caller_branch() != NULL)
-		cvg_branch_check_name(required(passed, "name"));
+		cvg_branch_check_name(cvg_json_required(passed, "name"));
 	if (cvg_json_get(passed, "name") != NULL)
 		cvg_check_newcomer_name(cvg_json_get(passed, "name"));
 	if (list_length(route) > 1)
 		passed = cvg_trusted_text("SELECT $1::jsonb #- '{route, 0}'", "s", request);
-	else if (strcmp(required(passed, "action"), "gossip") == 0)
+	else if (strcmp(cvg_json_required(passed, "action"), "gossip") == 0)
 		passed = cvg_gossip_request(db);
-	else if (strcmp(required(passed, "action"), "reserve") != 0)
-		report_invalid_request("request");
+	else if (strcmp(cvg_json_required(passed, "action"), "reserve") != 0)
+		cvg_json_report_invalid("request");
 	return cvg_membership_ask(next, conninfo, passed, NULL);
 }
 
@@ -660,7 +633,7 @@ forward(CvgDb *db, const char *request)
 static char *
 hold_join(CvgDb *db, const char *name, const char *request)
 {
-	CvgStamp	stamp = pg_strtoint64(required(request, "stamp"));
+	CvgStamp	stamp = pg_strtoint64(cvg_json_required(request, "stamp"));
 
 	if (cvg_own_state_lock() != CVG_NODE_JOINING ||
 		cvg_acquaintance(db, name) != CVG_NAME_OF_MEMBER || stamp > cvg_latest_stamp())
@@ -775,7 +748,7 @@ answer_as_member(const char *action, const char *name, const char *request)
 	else if (strcmp(action, "forget") == 0)
 		forget_member(db, name, request);
 	else if (strcmp(action, "gossip") != 0)
-		report_invalid_request("action");
+		cvg_json_report_invalid("action");
 	else if (cvg_acquaintance(db, name) == CVG_NAME_OF_MEMBER)
 	{
 		learn_location(db, name,
@@ -809,11 +782,11 @@ identify(const char *name, const char *request)
 	char	   *answer = psprintf("{\"database\": \"%s\"}", cvg_database_identity());
 	char	   *candidate = cvg_json_get(request, "candidate");
 
-	if (is_true(request, "as_member"))
+	if (cvg_json_is(request, "as_member", "true"))
 		cvg_check_admitted(cvg_db(), name);
 	if (cvg_json_part(request, "write") != NULL &&
-		has_write(name, pg_strtoint64(required(request, "write")),
-				  pg_strtoint64(required(request, "stamp"))))
+		has_write(name, pg_strtoint64(cvg_json_required(request, "write")),
+				  pg_strtoint64(cvg_json_required(request, "stamp"))))
 		answer = with_field(answer, "has_write", "true");
 	if (cvg_json_part(request, "claim") != NULL && cvg_caller_branch() == NULL)
 		cvg_claim_hear(name, request);
@@ -834,10 +807,10 @@ CVG_FUNCTION(membership)
 
 	cvg_check_peer_grant("membership");
 	request = cvg_peer_text(cvg_datum_slice(PG_GETARG_DATUM(0)));
-	action = required(request, "action");
-	name = required(request, "name");
+	action = cvg_json_required(request, "action");
+	name = cvg_json_required(request, "name");
 	if (cvg_node_name_problem(name) != NULL)
-		report_invalid_request("name");
+		cvg_json_report_invalid("name");
 	cvg_branch_check_action(action, name);
 
 	/* a node that repeats leave_group() must hear that it has left, but nothing more */

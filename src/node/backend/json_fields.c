@@ -107,6 +107,24 @@ cvg_json_part(const char *object, const char *key)
 	return find_key(object, key, false);
 }
 
+void
+cvg_json_report_invalid(const char *key)
+{
+	ereport(ERROR,
+			(errcode(ERRCODE_PROTOCOL_VIOLATION), errmsg("invalid message from another node"),
+			 errdetail("Key \"%s\" is missing or invalid.", key)));
+}
+
+char *
+cvg_json_required(const char *object, const char *key)
+{
+	char	   *value = cvg_json_get(object, key);
+
+	if (value == NULL)
+		cvg_json_report_invalid(key);
+	return value;
+}
+
 bool
 cvg_json_is(const char *object, const char *key, const char *text)
 {

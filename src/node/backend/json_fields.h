@@ -19,6 +19,12 @@ extern char *cvg_json_text(Datum jsonb);
 /* Return the value of a key in an object as text, like ->>; NULL if it is missing or null. */
 extern char *cvg_json_get(const char *object, const char *key);
 
+/* Raise the error that a key of another node's message is missing or invalid. */
+pg_noreturn extern void cvg_json_report_invalid(const char *key);
+
+/* Return what cvg_json_get() does, but raise that error in place of returning NULL. */
+extern char *cvg_json_required(const char *object, const char *key);
+
 /* Return the value of a key in an object as JSON, like ->; NULL if it is missing. */
 extern char *cvg_json_part(const char *object, const char *key);
 

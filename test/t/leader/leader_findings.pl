@@ -77,6 +77,16 @@ like(
 	qr/job queue.*\Q$command\E/s,
 	'assess.sh prints it too');
 
+# more queues than a node keeps notes of
+my @queues = map { "queue$_" } 1 .. 70;
+$g->migrate(join ';', map { "CREATE TABLE $_ (id int PRIMARY KEY)" } @queues);
+$paris->sql(join ';', map { "INSERT INTO $_ VALUES (1)" } @queues);
+$g->sync;
+$_->as_owner->sql(join ';', map { "SELECT id FROM $_ FOR UPDATE SKIP LOCKED" } @queues, 'job')
+  for $paris, $london;
+is(found($paris, $jobs, q{count(*), bool_or(subject = 'table job')}),
+	'64|t', 'of very many tables, those that were used last are reported');
+
 # --- nodes that differ in the setting ---
 my $differs = 'leader_setting_differs';
 $paris->sql($command);
