@@ -144,14 +144,12 @@ static const CvgEndStep at_end[] = {
 	{cvg_wake_workers_at_end, CVG_ON_PEERS},
 	/* notes whether the session still serves a peer */
 	{cvg_smart_stop_at_end, CVG_ON_PEERS},
-	/* lets a switchover go on, which then finds the entry */
-	{cvg_leader_at_end, CVG_ON_LEADER},
 	/* counts the commit */
 	{cvg_written_at_end, CVG_ON_ROWS},
 	/* remembers whether that was a tool's step or its record */
 	{cvg_tool_session_at_end, CVG_ON_DDL},
 
-	/* the others only reset the state of this process, in any order */
+	/* these only reset the state of this process, in any order */
 	{cvg_descriptors_at_end, CVG_ON_ROWS},
 	{cvg_guarded_at_end, CVG_ON_ROWS},
 	{cvg_held_statements_at_end, CVG_ON_DDL},
@@ -175,6 +173,9 @@ static const CvgEndStep at_end[] = {
 	{cvg_token_at_end, CVG_ON_LEVELS},
 	{cvg_triggers_at_end, CVG_ON_DDL},
 	{cvg_unchanged_at_end, CVG_ON_DDL},
+
+	/* lets a switchover go on, which then finds the entry; last, so that a reader skips the rest */
+	{cvg_leader_at_end, CVG_ON_LEADER},
 	{NULL}
 };
 

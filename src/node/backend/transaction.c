@@ -18,12 +18,32 @@ static const CvgXactSteps *steps = NULL;
 /* The concerns of the transaction that has ended last. */
 static int	ended_with = 0;
 
+/*
+ * Advance "step" from the head of its list to the first step that runs with the concerns "armed".
+ * A session's transactions are mostly alike, so each use remembers its last answer.
+ */
+#define SKIP_IDLE_STEPS(step, armed) \
+	do { \
+		static typeof(step) list, first; \
+		static int	armed_then; \
+\
+		if (unlikely(list != (step) || armed_then != (armed))) \
+		{ \
+			list = first = (step); \
+			armed_then = (armed); \
+			while (first->run != NULL && !cvg_step_runs(first->concerns, armed_then)) \
+				first++; \
+		} \
+		(step) = first; \
+	} while (0)
+
 /* Run a list of steps before a commit or a PREPARE TRANSACTION.  One may arm later ones. */
 static pg_attribute_hot void
 run_finish_steps(const CvgFinishStep *step)
 {
 	if (!cvg_step_runs(CVG_ALL_CONCERNS, cvg_armed))
 		return;
+	SKIP_IDLE_STEPS(step, cvg_armed);
 	for (; step->run != NULL; step++)
 	{
 		if (cvg_step_runs(step->concerns, cvg_armed))
@@ -53,6 +73,8 @@ finish_for_subscriber(const CvgFinishStep *step)
 static pg_attribute_hot void
 run_end_steps(CvgXactEnd end)
 {
+	const CvgEndStep *step = steps->at_end;
+
 	ended_with = end == CVG_COMMITTED ? cvg_armed : CVG_ALL_CONCERNS;
 
 	/* a prepared transaction leaves some of its work to the session's next commit */
@@ -60,7 +82,8 @@ run_end_steps(CvgXactEnd end)
 		cvg_armed = cvg_armed_lastingly;
 	if (!cvg_step_runs(CVG_ALL_CONCERNS, ended_with))
 		return;
-	for (const CvgEndStep *step = steps->at_end; step->run != NULL; step++)
+	SKIP_IDLE_STEPS(step, ended_with | cvg_armed);
+	for (; step->run != NULL; step++)
 	{
 		if (cvg_step_runs(step->concerns, ended_with | cvg_armed))
 			step->run(end);
