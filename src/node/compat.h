@@ -683,17 +683,20 @@ cvg_request_deadlock_check(PGPROC *proc, pid_t pid)
 #define pq_buffer_remaining_data()	((int) pq_buffer_has_data())
 #endif
 
-/* 17: loops over a List that declare their own variable.  The outer loop runs once, only to declare it. */
+/*
+ * 17: loops over a List that declare their own variable.  The outer loop runs once, only to declare
+ * it.  As with the server's, "type" cannot be a pointer.
+ */
 #if PG_VERSION_NUM < 170000
-#define CVG_FOREACH(type, var, list, value) \
-	for (type var = 0, *var##_once = (void *) 1; var##_once != NULL; var##_once = NULL) \
+#define CVG_FOREACH(type, star, var, list, value) \
+	for (type star var = 0, star var##_once = (type star) 1; var##_once; var##_once = 0) \
 		for (ForEachState var##_at = {(list), 0}; \
 			 var##_at.i < list_length(var##_at.l) && (var = value(list_nth_cell(var##_at.l, var##_at.i)), true); \
 			 var##_at.i++)
-#define foreach_ptr(type, var, list)	CVG_FOREACH(typeof(type *), var, list, lfirst)
+#define foreach_ptr(type, var, list)	CVG_FOREACH(type, *, var, list, lfirst)
 #define foreach_node(type, var, list)	foreach_ptr(type, var, list)
-#define foreach_oid(var, list)			CVG_FOREACH(Oid, var, list, lfirst_oid)
-#define foreach_int(var, list)			CVG_FOREACH(int, var, list, lfirst_int)
+#define foreach_oid(var, list)			CVG_FOREACH(Oid,, var, list, lfirst_oid)
+#define foreach_int(var, list)			CVG_FOREACH(int,, var, list, lfirst_int)
 #endif
 
 /* A hash table whose keys are compared by their bytes. */

@@ -162,7 +162,7 @@ cvg_version_tables_in(Oid schema)
 	for (int i = 0; i < lengthof(migration_tables); i++)
 		appendStringInfo(&names, "%s%s", i > 0 ? "," : "{", migration_tables[i].table);
 	appendStringInfoChar(&names, '}');
-	foreach_ptr(char *, row,
+	foreach_ptr(CvgColumnText, row,
 				cvg_trusted_rows("SELECT c.oid FROM pg_depend d JOIN pg_class c ON c.oid = d.objid"
 								 " WHERE d.refclassid = 'pg_namespace'::regclass"
 								 "   AND d.refobjid = $1 AND d.classid = 'pg_class'::regclass"
