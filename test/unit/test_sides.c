@@ -127,6 +127,7 @@ test_examples(void)
 /* The ways in which a tool runs a migration that fills nothing. */
 typedef enum Habit
 {
+	ONLY_RECORDS,				/* it changes no table, or marks a version as dirty */
 	RECORDS_WITH_IT,
 	RESHAPES_THEN_RECORDS,
 	WRITES_THEN_RECORDS,		/* as an application might */
@@ -147,7 +148,7 @@ run_release(const Habit *habits, int cut_at, bool *is_refused)
 
 	for (int i = 0; i < MIGRATIONS; i++)
 	{
-		for (int left = habits[i] == RECORDS_WITH_IT ? 1 : 2; left > 0; left--)
+		for (int left = habits[i] <= RECORDS_WITH_IT ? 1 : 2; left > 0; left--)
 		{
 			CvgSideDeeds deeds = session;
 			bool		is_cut = ncommits >= cut_at;
