@@ -3,7 +3,8 @@
 #	--seed N     the first world (1)
 #	--worlds N   how many; or --seconds N
 #	--seeds LIST or just these
-#	--ways LIST  of: in turn, side by side, rivals, crossing
+#	--ways LIST  of: in turn, side by side, rivals, crossing; and for every fourth world, or for
+#	             all if no other way is listed: one writer, pairs
 #	--known LIST kinds of failures to pass over
 #	--reduce N   seconds for making a failure smaller (120)
 #	--out DIR    where the scripts of failures are written
@@ -16,13 +17,14 @@ use Time::HiRes qw(time);
 use Worlds::Application;
 use Worlds::Judge;
 use Worlds::Servers;
+use Worlds::Shop;
 use Worlds::Smaller;
 
 my %opt = (
 	seed => 1,
 	worlds => 1e9,
 	seconds => 1e9,
-	ways => 'in turn,side by side,rivals,crossing',
+	ways => 'in turn,side by side,rivals,crossing,one writer,pairs',
 	reduce => 120,
 	known => '',
 	out => '');
@@ -30,7 +32,12 @@ GetOptions(
 	\%opt, 'seed=i', 'worlds=i', 'seconds=i', 'ways=s', 'known=s',
 	'seeds=s', 'patience=i', 'reduce=i', 'out=s') or die;
 -d $opt{out} or mkdir $opt{out} or die "$opt{out}: $!\n" if $opt{out};
-my @ways = split /\s*,\s*/, $opt{ways};
+my (@ways, @ways_of_shop);
+
+for my $way (split /\s*,\s*/, $opt{ways})
+{
+	push @{ (grep { $_ eq $way } @Worlds::Shop::WAYS) ? \@ways_of_shop : \@ways }, $way;
+}
 my $judge = Worlds::Judge->new(Worlds::Servers->new($opt{patience}));
 my $until = time + $opt{seconds};
 my ($n, %kinds) = (0);
@@ -40,7 +47,10 @@ while ($n < (@seeds || $opt{worlds}) && time < $until)
 {
 	my $seed = $seeds[$n] // $opt{seed} + $n;
 	$n++;
-	my $world = Worlds::Application->new($seed)->world(@ways);
+	my $world =
+	  @ways_of_shop && (!@ways || $seed % 4 == 0)
+	  ? Worlds::Shop->new($seed)->world(@ways_of_shop)
+	  : Worlds::Application->new($seed)->world(@ways);
 	my $failure = $judge->run(Worlds::Smaller::without($world, {}));
 	my $is_known = $failure && $opt{known} && $failure->{kind} =~ /$opt{known}/;
 	next if ok(!$failure || $is_known, "world $seed");

@@ -4,12 +4,12 @@
 # they are apart, to rows and values of their own.  In both the plain server, which runs the
 # same, is right.  Rivals write to the same rows; then what must hold is in Rivals.pm,
 # and the plain server goes on with the rows that are there.  Wherever it cannot say what is
-# right, Ledger.pm follows each write.
+# right, Ledger.pm follows each write.  Meant.pm judges the ways of a shop.
 package Worlds::Judge;
 
 use strict;
 use warnings;
-use parent qw(Worlds::Rivals Worlds::Ledger);
+use parent qw(Worlds::Rivals Worlds::Ledger Worlds::Meant);
 use Test::More;
 use Worlds::Crossings;
 use Worlds::Servers;
@@ -108,7 +108,8 @@ sub round
 	my @items = @{ $round->{items} };
 	$self->reach($round);
 	$self->sync if !$self->{is_fresh} || $round->{way} ne 'in turn';
-	return $self->crossing($round) if $round->{way} eq 'crossing';
+	return $self->${ \($round->{way} =~ tr/ /_/r) }($round)
+	  if $round->{way} =~ /^(crossing|one writer|pairs)$/;
 	if ($round->{way} eq 'in turn')
 	{
 		for my $item (@items)

@@ -67,6 +67,7 @@ sub start
 		  : join '; ', 'CREATE SCHEMA converge', 'GRANT USAGE ON SCHEMA converge TO PUBLIC',
 		  'CREATE SEQUENCE converge.ids', 'GRANT ALL ON converge.ids TO PUBLIC',
 		  q{CREATE FUNCTION converge.next_id() RETURNS bigint RETURN nextval('converge.ids')},
+		  'CREATE DOMAIN converge.counter AS bigint',
 		  'CREATE FUNCTION converge.uuid7() RETURNS uuid RETURN gen_random_uuid()',
 		  'CREATE FUNCTION converge.replicate_schema(name, future boolean) RETURNS int RETURN 0',
 		  map { 'CREATE DOMAIN ' . $$_[0] =~ s/ .*//r . " AS $$_[4]" } grep { $$_[4] } values %KIND;
