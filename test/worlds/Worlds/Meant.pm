@@ -145,7 +145,7 @@ sub outcome
 }
 
 # What the plain server makes of the sides in this order, or undef if it answers otherwise than
-# their nodes have.  It keeps nothing of that.
+# their nodes have.  It keeps nothing of that.  A transaction that replaces a row may find it gone.
 sub outcome_of_order
 {
 	my ($self, $prefix, @sides) = @_;
@@ -159,7 +159,8 @@ sub outcome_of_order
 			my ($sql, @values) = @{ $side->{plain}[$i] };
 			next if $sql =~ /^(BEGIN|COMMIT)$/ || !$is_same;
 			my $count = $db->do($sql, { pg_server_prepare => 1 }, @values);
-			$is_same = defined $count && $count == $side->{answers}[$i]{count};
+			$is_same = defined $count
+			  && ($count == $side->{answers}[$i]{count} || $side->{plain}[0][0] eq 'BEGIN');
 		}
 	}
 	my $outcome = $is_same ? outcome($self->tagged_rows('plain', $prefix)) : undef;
