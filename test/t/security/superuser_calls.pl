@@ -69,8 +69,16 @@ for my $t (qw(item stock visit))
 	  q{set_table_options(T, 'row')}, q{set_table_options(T, 'column')},
 	  'capture_subscriptions(T)', 'capture_subscriptions(T, false)',
 	  q{refill(T, 'b')}, q{repair(T, 'b')}, 'orphans(T)',
-	  'choices(T)', 'make_local(T)', 'replicate(T)', 'make_subscribed_copy(T)',
-	  'make_subscribed_copy(T, false)', 'replicate(T)';
+	  'choices(T)';
+	for
+	  my $calls (['make_local(T)'], [ 'make_subscribed_copy(T)', 'make_subscribed_copy(T, false)' ])
+	{
+		calls_ok map { s/\bT\b/'$t'/r } @$calls;
+
+		# without a key, only one node may have rows
+		$b->sql('TRUNCATE visit') if $t eq 'visit';
+		calls_ok "replicate('$t')";
+	}
 }
 $a->sql(q{SELECT converge.set_voters('{a}')});
 calls_ok q{publish('feed')}, q{change_key('item', 'by_code')}, q{change_key('item', 'item_pkey')},
