@@ -221,8 +221,11 @@ is( after(
 		"SELECT $left, count(*) FROM visit JOIN account ON id = who WHERE name = 'Ed'"),
 	'0|2',
 	'rows whose children differ can be united');
-is($p->sql(q{SELECT "table", lost ->> 'rank' FROM converge.losses WHERE NOT acknowledged}),
-	"account|\nmember|captain", 'a differing child is reported as a loss');
+is( $p->sql(
+		q{SELECT "table"::text, lost ->> 'rank' FROM converge.losses WHERE NOT acknowledged
+		ORDER BY 1}),
+	"account|\nmember|captain",
+	'a differing child is reported as a loss');
 $p->sql(printed('data_lost'));
 
 apart(

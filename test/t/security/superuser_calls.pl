@@ -104,7 +104,7 @@ calls_ok q{choices('item')}, 'check()', "preview_unite('item', '$keys[0]')",
 calls_ok q{unreplicate('visit')}, q{replicate_schema('public')};
 
 # the owner itself could not alter this table, since a partition belongs to another role
-$a->sql('SET converge.replicate_ddl = off; ALTER TABLE early_all OWNER TO guest');
+$a->sql('SET converge.replicate_ddl = off; ALTER TABLE early_all OWNER TO guest; TRUNCATE visit');
 only_owner_ok("SET converge.replicate_ddl = off; SELECT converge.$_('visit')")
   for qw(replicate unreplicate);
 like(

@@ -351,9 +351,9 @@ for my $node ($g->nodes)
 	if ($node == $a)
 	{
 		$a->sql(
-			q{INSERT INTO late VALUES (-1); DELETE FROM late WHERE id = -1;
-			INSERT INTO late VALUES (-1); UPDATE late SET id = -2 WHERE id = -1});
-		ok($b->happens('SELECT id FROM late WHERE id < 0', '-2'),
+			q{INSERT INTO late VALUES (-11); DELETE FROM late WHERE id = -11;
+			INSERT INTO late VALUES (-11); UPDATE late SET id = -12 WHERE id = -11});
+		ok($b->happens('SELECT id FROM late WHERE id < -10', '-12'),
 			'the other node can read a key that is used again, and one that is changed');
 	}
 
