@@ -101,10 +101,11 @@ calls_ok q{choices('item')}, 'check()', "preview_unite('item', '$keys[0]')",
   q{set_branch_access('item', 'own', 'own', 'shop')}, q{set_branch_access('item', 'none')};
 
 # --- tables that come and go ----------------------------------------------------------------------
+$a->sql('TRUNCATE visit');    # with rows, it could not be replicated on one node
 calls_ok q{unreplicate('visit')}, q{replicate_schema('public')};
 
 # the owner itself could not alter this table, since a partition belongs to another role
-$a->sql('SET converge.replicate_ddl = off; ALTER TABLE early_all OWNER TO guest; TRUNCATE visit');
+$a->sql('SET converge.replicate_ddl = off; ALTER TABLE early_all OWNER TO guest');
 only_owner_ok("SET converge.replicate_ddl = off; SELECT converge.$_('visit')")
   for qw(replicate unreplicate);
 like(
