@@ -64,6 +64,7 @@ CVG_FUNCTION(rings)
 {
 	Oid			relid = PG_GETARG_OID(0);
 	int			number = 0;
+	const char *own_key;
 	List	   *records;
 	int			nest;
 
@@ -74,10 +75,10 @@ CVG_FUNCTION(rings)
 	cvg_row_scan_lock(list_make1_oid(cvg_root_table(relid)));
 	PushActiveSnapshot(GetTransactionSnapshot());
 	nest = cvg_codec_enter();
+	own_key = cvg_row_key_sql(cvg_root_table(relid));
 	records = cvg_orphan_records();
 	foreach_ptr(CvgOrphanKey, key, cvg_orphan_keys(relid))
 	{
-		const char *own_key = cvg_row_key_sql(cvg_root_table(relid));
 		CvgRingSearch search = {key};
 
 		if (!cvg_key_can_form_rings(key))

@@ -103,7 +103,7 @@
 #define STABLE_STEPS		100
 #define STABLE_INTERVAL_MAX_S	600
 
-/* The horizon of an idle node, which moves once a minute, is less than this behind. */
+/* How far behind the clock an idle node's horizon can be.  It advances once a minute. */
 #define IDLE_HORIZON_S		120
 
 /* Without new entries, expired conflicts are looked for this many times per retention. */

@@ -20,7 +20,7 @@
 /* Record that a replicated table has such rows. */
 extern void cvg_waiting_children_note(Oid rootid);
 
-/* Is that on record? */
+/* Is a table on record as having rows that wait for their parents? */
 extern bool cvg_may_have_waiting_children(Oid rootid);
 
 /*

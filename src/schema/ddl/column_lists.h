@@ -17,7 +17,7 @@ typedef enum CvgColumnList
 	CVG_COLUMNS_BY_POSITION
 } CvgColumnList;
 
-/* Has the INSERT, or the INSERT action of a MERGE, with a value at this place of a text a list? */
+/* Find the INSERT that has a value at this place of a text, and tell if it names its columns. */
 extern CvgColumnList cvg_column_list_at(const char *source, int location);
 
 #endif							/* CVG_DDL_COLUMN_LISTS_H */

@@ -156,7 +156,7 @@ cvg_strategy_record(CvgRel *rel, CvgSlice old_state, const CvgRecorder *by,
 		if (s != NULL && s->kind == CVG_STRATEGY_COUNTER && !is_reset(rel, column))
 		{
 			CvgCounterWrite write = {rel, column, view, by->self, oldslot, newslot,
-			oldslot == NULL && by->inserts_seed(rel, column)};
+									 oldslot == NULL && by->inserts_seed(rel, column)};
 
 			if (by->moved.len > 0)
 				write.moved = cvg_moved_count(&write, by->moved);
